@@ -43,6 +43,7 @@ public sealed class ApiKeyTests(WebCluster cluster, SecuredNode node)
         await _browser.Click("Forget API key");
         await Expect(_open.Nodes).ToHaveCountAsync(0);
         await Expect(Prompt).ToBeVisibleAsync();
+        await Expect(Prompt).ToContainTextAsync("Each node's page has its own sign-in");
         Assert.Equal(0, await Page.EvaluateAsync<int>("sessionStorage.length"));
     }
 

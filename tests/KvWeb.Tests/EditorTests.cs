@@ -25,8 +25,8 @@ public sealed class EditorTests(WebCluster cluster)
         foreach (var (i, (view, value)) in texts.Index())
         {
             await browser.Open($"exact/{i}");
-            await Expect(View(browser, view)).ToBeCheckedAsync();
-            await Type(browser, "8", inPlaceOf: "7");
+            await Expect(browser.View(view)).ToBeCheckedAsync();
+            await browser.Type("8", inPlaceOf: "7");
             await browser.Save();
             await browser.AssertStored($"exact/{i}", value.Replace('7', '8'));
         }
@@ -84,9 +84,9 @@ public sealed class EditorTests(WebCluster cluster)
         await browser.Browse("hex/");
 
         await browser.Open("hex/binary");
-        await View(browser, "Text").ClickAsync();
-        await Expect(View(browser, "Hex")).ToBeCheckedAsync();
-        await Type(browser, "F", inPlaceOf: "fe");
+        await browser.View("Text").ClickAsync();
+        await Expect(browser.View("Hex")).ToBeCheckedAsync();
+        await browser.Type("F", inPlaceOf: "fe");
         await browser.Press("Control+Enter");
         await Expect(browser.Status).ToContainTextAsync("Line 1 has a stray “F”");
         await browser.Press("f");
@@ -95,9 +95,9 @@ public sealed class EditorTests(WebCluster cluster)
 
         await browser.Open("hex/mixed");
         await Expect(browser.Content).Not.ToBeEditableAsync();
-        await View(browser, "Hex").ClickAsync();
-        await Type(browser, "63", inPlaceOf: "62");
-        await View(browser, "Text").ClickAsync();
+        await browser.View("Hex").ClickAsync();
+        await browser.Type("63", inPlaceOf: "62");
+        await browser.View("Text").ClickAsync();
         await browser.Save();
         await browser.AssertStored("hex/mixed", "a\r\nc\n");
     }
@@ -137,6 +137,36 @@ public sealed class EditorTests(WebCluster cluster)
         await browser.Click("Delete");
         await Expect(browser.Keys).ToHaveCountAsync(0);
         Assert.Null(await browser.Get("conflict"));
+    }
+
+    [Fact]
+    public async Task Save_creates_a_key_again_that_was_deleted_during_the_edit()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Put("revived", "first");
+        await browser.Visit("#key=revived");
+        await browser.Content.FillAsync("mine");
+        await browser.Delete("revived");
+        await Expect(browser.Conflict).ToContainTextAsync("Saving creates it again");
+
+        await browser.Save();
+
+        await browser.AssertStored("revived", "mine");
+        await Expect(browser.Conflict).ToBeHiddenAsync();
+    }
+
+    [Fact]
+    public async Task Save_no_longer_offers_to_create_a_key_that_somebody_else_has_created()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Visit("#key=overtaken");
+        await Expect(browser.Facts).ToContainTextAsync("Saving creates it");
+        await browser.Content.FillAsync("mine");
+
+        await browser.Put("overtaken", "theirs");
+
+        await Expect(browser.Conflict).ToContainTextAsync("theirs");
+        await Expect(browser.Facts).ToHaveTextAsync("This key had no value when you began to edit it.");
     }
 
     [Fact]
@@ -200,20 +230,5 @@ public sealed class EditorTests(WebCluster cluster)
         await browser.Content.FillAsync("{}");
         await browser.Put(key, theirs);
         return browser;
-    }
-
-    private static ILocator View(KeyBrowser browser, string name) =>
-        browser.Page.GetByRole(AriaRole.Radio, new() { Name = name });
-
-    private static async Task Type(KeyBrowser browser, string text, string inPlaceOf)
-    {
-        await browser.Content.EvaluateAsync(
-            """
-            (area, old) => {
-                area.focus();
-                area.setSelectionRange(area.value.indexOf(old), area.value.indexOf(old) + old.length);
-            }
-            """, inPlaceOf);
-        await browser.Page.Keyboard.TypeAsync(text);
     }
 }

@@ -52,6 +52,23 @@ public sealed class ExpiryTests(WebCluster cluster)
     }
 
     [Fact]
+    public async Task An_expiry_is_not_called_saved_because_somebody_else_has_stored_the_same_text()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Put("expiry/same", "first");
+        await browser.Visit("#key=expiry/same");
+        await browser.Content.FillAsync("same");
+        await KeyBrowser.ExpireAfter(browser.Page.Locator("#editor"), 1, "days");
+
+        await browser.Put("expiry/same", "same");
+
+        await Expect(browser.Status)
+            .ToHaveTextAsync("The stored value now matches your edits. Save to set the expiry that you have chosen.");
+        await browser.Save();
+        Assert.NotNull(await browser.ExpiryOf("expiry/same"));
+    }
+
+    [Fact]
     public async Task Saving_a_key_that_has_expired_meanwhile_says_that_it_will_no_longer_expire()
     {
         await using var browser = await cluster.OpenKeyBrowser();

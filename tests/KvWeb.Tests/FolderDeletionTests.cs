@@ -48,6 +48,22 @@ public sealed class FolderDeletionTests(WebCluster cluster)
         Assert.Equal(2, (await browser.Listed("twice/")).Count);
     }
 
+    [Fact]
+    public async Task The_outcome_is_shown_however_often_Escape_was_pressed_meanwhile()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.PutAll("fled/a", "fled/b");
+        await browser.Browse("fled/");
+        var answer = await browser.Tab.Delay("DELETE", "/v0/keys");
+        await browser.Click("Delete folder");
+        await browser.Click("Delete 2 keys");
+
+        await browser.Press("Escape", "Escape", "Escape");
+        await answer();
+
+        await Expect(browser.Page.GetByText("Deleted 2 keys.")).ToBeVisibleAsync();
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("asked/ol")]

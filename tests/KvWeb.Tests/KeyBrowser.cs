@@ -51,6 +51,25 @@ internal sealed class KeyBrowser : IAsyncDisposable
 
     public ILocator Dialog => Page.GetByRole(AriaRole.Dialog);
 
+    public ILocator NewName => Page.Locator("[name=keyName]");
+
+    public ILocator NewText => Page.Locator("[name=keyValue]");
+
+    public ILocator View(string name) => Page.GetByRole(AriaRole.Radio, new() { Name = name });
+
+    /// <summary>Types into the editor.</summary>
+    public async Task Type(string text, string inPlaceOf)
+    {
+        await Content.EvaluateAsync(
+            """
+            (area, old) => {
+                area.focus();
+                area.setSelectionRange(area.value.indexOf(old), area.value.indexOf(old) + old.length);
+            }
+            """, inPlaceOf);
+        await Page.Keyboard.TypeAsync(text);
+    }
+
     public async Task SignIn(string apiKey)
     {
         await Page.Locator("#api-key").FillAsync(apiKey);

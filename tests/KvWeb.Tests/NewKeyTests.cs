@@ -35,7 +35,6 @@ public sealed class NewKeyTests(WebCluster cluster)
         await browser.Click("New key");
         await name.FillAsync("a");
         await value.FillAsync("mine");
-        await KeyBrowser.ExpireAfter(browser.Dialog, 5, "hours");
         await browser.Put("taken/a", "theirs");
 
         await browser.Click("Create");
@@ -45,10 +44,58 @@ public sealed class NewKeyTests(WebCluster cluster)
         await browser.Press("Escape");
         await browser.Click("New key");
         await name.FillAsync("b");
+        await KeyBrowser.ExpireAfter(browser.Dialog, 5, "hours");
         await browser.Click("Create");
         await Expect(browser.Keys).ToHaveTextAsync(["taken/a", "taken/b"]);
         await browser.AssertStored("taken/b", "mine");
         Assert.NotNull(await browser.ExpiryOf("taken/b"));
+    }
+
+    [Fact]
+    public async Task The_whole_key_is_shown_with_its_folder_and_its_invisible_characters()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Browse("preview/");
+        await browser.Click("New key");
+
+        await browser.NewName.FillAsync("preview/a ");
+
+        await Expect(browser.Dialog).ToContainTextAsync("Whole key: preview/preview/aU+0020");
+    }
+
+    [Fact]
+    public async Task The_next_key_does_not_get_a_cancelled_expiry()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Browse("cancelled/");
+        await browser.Click("New key");
+        await KeyBrowser.ExpireAfter(browser.Dialog, 5, "hours");
+        await browser.Click("Cancel");
+
+        await browser.Click("New key");
+        await browser.NewName.FillAsync("k");
+        await browser.Click("Create");
+
+        await Expect(browser.OpenKey).ToHaveTextAsync("cancelled/k");
+        Assert.Null(await browser.ExpiryOf("cancelled/k"));
+    }
+
+    [Fact]
+    public async Task A_failure_is_shown_however_often_Escape_was_pressed_meanwhile()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Put("escaped/k", "theirs");
+        await browser.Browse("escaped/");
+        var answer = await browser.Tab.Delay("PUT", "/v0/entity");
+        await browser.Click("New key");
+        await browser.Page.Keyboard.TypeAsync("k\n");
+
+        await browser.Press("Escape", "Escape", "Escape");
+        await answer();
+
+        await Expect(browser.Page.GetByText("Not created: this key exists already")).ToBeVisibleAsync();
+        await browser.Press("Escape");
+        await Expect(browser.Dialog).ToBeHiddenAsync();
     }
 
     [Fact]

@@ -207,12 +207,16 @@ public sealed class PageTests(WebCluster cluster)
         await Expect(open.Summary).ToContainTextAsync("The ring is degraded.");
         await Expect(open.Reasons.First).ToContainTextAsync($"127.0.0.1:{node.RemotePort}");
         await Expect(open.Reasons.First).ToContainTextAsync("Since ");
+        var failures = open.Page.Locator("#figures div", new() { HasText = "Refused or failed" });
+        await Expect(failures).ToContainTextAsync("without 1 unreachable node");
         await open.Send("PUT", "while one is down", "v");
         await Expect(open.Status).ToContainTextAsync("201 Created");
         await Expect(open.Replicas.Filter(new() { HasText = "did not answer" })).ToHaveCountAsync(1);
 
         await cluster.Nodes.Restart(node);
         await Expect(open.Summary).ToContainTextAsync("The ring is healthy.");
+        await Expect(failures).Not.ToContainTextAsync("unreachable");
+        await Expect(failures).ToContainTextAsync("counted only since");
         await Expect(open.NodeAt(node)).ToContainTextAsync("ready");
         await Expect(open.Replicas.Filter(new() { HasText = "✓ newest" })).ToHaveCountAsync(3);
     }
@@ -236,9 +240,12 @@ public sealed class PageTests(WebCluster cluster)
         await browser.Put("outage/during", "");
         await Expect(open.Notice).ToContainTextAsync("lost the connection to its node");
         await Expect(open.Notice).ToContainTextAsync(cluster.Nodes[1].Url.Authority);
+        await Expect(open.Summary).ToContainTextAsync("The state of the ring is unknown.");
+        await Expect(open.Summary).Not.ToContainTextAsync("is healthy");
 
         await cluster.Nodes.Restart(cluster.Nodes[0]);
         await Expect(open.Notice).ToBeHiddenAsync();
+        await Expect(open.Summary).ToContainTextAsync("The ring is healthy.");
         await Expect(browser.State).ToContainTextAsync("Live:");
         await Expect(browser.Keys).ToHaveTextAsync(["outage/before", "outage/during"]);
         await browser.Save();

@@ -59,6 +59,47 @@ public sealed class RequestSlipTests(WebCluster cluster)
         await browser.AssertStored("slip/delete", "value");
     }
 
+    [Fact]
+    public async Task A_slow_response_does_not_replace_a_newer_one()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        var tab = browser.Tab;
+        await browser.PutAll("slow", "quick");
+        var answer = await tab.Delay("GET", "/v0/entity?id=slow");
+        await tab.Send("GET", "slow");
+        await tab.Send("GET", "quick");
+        await Expect(tab.Value).ToHaveTextAsync("quick");
+        var tag = await tab.Page.Locator("[name=etag]").InputValueAsync();
+
+        await answer();
+
+        // By the page's next report, it has handled the response.
+        await tab.Page.WaitForResponseAsync("**/v0/cluster*");
+        await Expect(tab.Value).ToHaveTextAsync("quick");
+        await Expect(tab.Page.Locator("#replicas")).ToContainTextAsync("Key quick");
+        await Expect(tab.Page.Locator("[name=etag]")).ToHaveValueAsync(tag);
+    }
+
+    [Theory]
+    [InlineData("GET", "was not sent", false)]
+    [InlineData("PUT", "got 201 Created", true)]
+    public async Task A_write_that_a_newer_request_overtakes_gets_a_note(string slow, string outcome, bool isStored)
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        var (tab, key) = (browser.Tab, $"overtaken-{slow}");
+        var answer = await tab.Delay(slow, $"/v0/entity?id={key}");
+        await tab.Page.RunAndWaitForRequestAsync(
+            () => tab.Send("PUT", key, "value"), request => request.Method == slow && request.Url.Contains(key));
+        await tab.Send("GET", "slip/none");
+        await Expect(tab.Status).ToContainTextAsync("404 Not Found");
+
+        await answer();
+
+        await Expect(tab.Page.Locator("#earlier")).ToHaveTextAsync($"The earlier PUT of \"{key}\" {outcome}.");
+        await Expect(tab.Status).ToContainTextAsync("404 Not Found");
+        Assert.Equal(isStored, await browser.Get(key) is not null);
+    }
+
     [Theory]
     [InlineData("tmp/sub/")]
     [InlineData("tmp/sub")]

@@ -31,16 +31,48 @@ public sealed class RightsTests(WebCluster cluster, SecuredNode node) : IClassFi
     }
 
     [Fact]
+    public async Task What_was_typed_under_one_API_key_is_gone_with_the_next_and_Undo_does_not_bring_it_back()
+    {
+        await using var browser = await ShowSecret(node.Folder.AdminKey);
+        var value = browser.Page.GetByLabel("Value, for PUT");
+        await value.PressSequentiallyAsync(Secret);
+        await browser.Press("Control+A", "Delete");
+        await value.PressSequentiallyAsync(Secret);
+        await browser.Click("New key");
+        await browser.NewName.FillAsync(Secret);
+        await browser.NewText.FillAsync(Secret);
+        await browser.Press("Escape");
+
+        await browser.Click("Change API key");
+        await browser.SignIn(node.WriteKey);
+
+        await Expect(browser.NoKeys).ToContainTextAsync("may not read any key");
+        await AssertForgotten(browser);
+        for (var step = 0; step < 6; step++)
+        {
+            await value.PressAsync("Control+Z");
+            await AssertForgotten(browser);
+        }
+    }
+
+    [Fact]
+    public async Task What_an_API_key_has_read_is_gone_when_its_rights_are_narrowed()
+    {
+        await using var browser = await ShowSecret(await AddAdminKey("narrowed"));
+
+        var access = await File.ReadAllTextAsync(node.Folder.FileOf("access.conf"));
+        var entry = access.Split('\n').Single(line => line.StartsWith("narrowed ", StringComparison.Ordinal));
+        node.Folder.Write("access.conf", access.Replace(entry, entry.Replace("admin = true", "read = [\"config/\"]")));
+
+        await Expect(browser.NoKeys).ToContainTextAsync("may not read any key");
+        await AssertForgotten(browser);
+        await Expect(browser.Page.GetByText("has lost some of its rights")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task After_a_revocation_nothing_returns_while_the_node_checks_the_next_API_key()
     {
-        var revoked = node.Folder.AddKey("revoked", "admin = true");
-        await Eventually.Holds(
-            async () =>
-            {
-                using var client = node.Folder.Client(revoked);
-                return (await client.GetAsync(new Uri(node.Url, "/v0/access"))).IsSuccessStatusCode;
-            },
-            "the node knows the new API key");
+        var revoked = await AddAdminKey("revoked");
         await using var browser = await ShowSecret(revoked);
 
         node.Folder.RemoveKey("revoked");
@@ -140,6 +172,16 @@ public sealed class RightsTests(WebCluster cluster, SecuredNode node) : IClassFi
         var everything = await browser.Tab.Everything();
         Assert.All(
             [Secret, "secret/neighbour", "✓ newest", "Free space"], text => Assert.DoesNotContain(text, everything));
+    }
+
+    private async Task<string> AddAdminKey(string name)
+    {
+        var key = node.Folder.AddKey(name, "admin = true");
+        using var client = node.Folder.Client(key);
+        await Eventually.Holds(
+            async () => (await client.GetAsync(new Uri(node.Url, "/v0/access"))).IsSuccessStatusCode,
+            "the node knows the new API key");
+        return key;
     }
 
     private async Task<KeyBrowser> ShowSecret(string apiKey)

@@ -27,10 +27,13 @@ public sealed class SecuredNode : RingFixture
     internal TestSecureFolder Folder => Cluster.Secure!;
 
     /// <summary>The page asks for an API key; the other client is an admin.</summary>
-    internal async Task<KeyBrowser> Open(WebCluster cluster, int width = 1280)
+    internal async Task<KeyBrowser> Open(WebCluster cluster, int width = 1280) =>
+        new(await cluster.Open(Url, width), Admin());
+
+    internal HttpClient Admin()
     {
         var admin = Folder.Client(Folder.AdminKey);
         admin.BaseAddress = Url;
-        return new KeyBrowser(await cluster.Open(Url, width), admin);
+        return admin;
     }
 }

@@ -68,6 +68,24 @@ internal sealed class WatchedPage : IAsyncDisposable
         await Page.GetByRole(AriaRole.Button, new() { Name = method, Exact = true }).ClickAsync();
     }
 
+    /// <summary>Holds back the next matching request. The function lets it go, and waits for its response.</summary>
+    public async Task<Func<Task>> Delay(string method, string urlPart)
+    {
+        var (held, isLetGo) = (new TaskCompletionSource<IRequest>(), new TaskCompletionSource());
+        await Page.RouteAsync(url => url.Contains(urlPart, StringComparison.Ordinal), async route =>
+        {
+            if (route.Request.Method == method && held.TrySetResult(route.Request))
+                await isLetGo.Task;
+            await route.FallbackAsync();
+        });
+        return async () =>
+        {
+            var request = await held.Task.WaitAsync(Eventually.Patience);
+            isLetGo.SetResult();
+            await request.ResponseAsync().WaitAsync(Eventually.Patience);
+        };
+    }
+
     /// <summary>All that the page holds, including hidden elements and the text in fields.</summary>
     public Task<string> Everything() => Page.EvaluateAsync<string>(
         """

@@ -23,14 +23,28 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
         Nodes[0].Variables["KV_ALLOWED_ORIGINS"] = $"HTTP://Allowed.test:{Nodes[0].HttpPort}/";
         await Nodes.StartStopped(patient);
         _playwright = await Playwright.CreateAsync();
-        Browser = await _playwright.Chromium.LaunchAsync(new()
-        {
-            ExecutablePath = Programs.Chromium,
-            // Chromium refuses to run as root with its sandbox, and build machines often are root.
-            ChromiumSandbox = false,
-            Args = ["--host-resolver-rules=MAP *.test 127.0.0.1", "--no-proxy-server", "--disable-gpu"],
-        });
+        Browser = await _playwright.Chromium.LaunchAsync(Options());
     }
+
+    /// <summary>Another browser, with the back/forward cache that users have and Playwright turns off.</summary>
+    internal Task<IBrowser> LaunchWithPageCache()
+    {
+        var options = Options("--enable-bfcache");
+        options.IgnoreDefaultArgs = ["--disable-back-forward-cache"];
+        return _playwright.Chromium.LaunchAsync(options);
+    }
+
+    private static BrowserTypeLaunchOptions Options(params string[] more) => new()
+    {
+        ExecutablePath = Programs.Chromium,
+        // Chromium refuses to run as root with its sandbox, and build machines often are root.
+        ChromiumSandbox = false,
+        Args =
+        [
+            "--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
+            "--no-proxy-server", "--disable-gpu", .. more,
+        ],
+    };
 
     /// <summary>Opens the page of the first node.</summary>
     /// <param name="width">The width of the window, in pixels.</param>

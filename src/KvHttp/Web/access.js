@@ -1,10 +1,10 @@
 // The API key of a secured node. It lives in this tab's sessionStorage, and leaves it only as an Authorization header.
 
 import { render } from './dom.js';
+import { endSession } from './session.js';
 
 const byId = id => document.getElementById(id);
 const input = byId('api-key');
-const listeners = [];
 
 /** A proxy may serve several rings from one origin, and none should be sent another's key. */
 const slot = `api-key ${location.pathname}`;
@@ -12,21 +12,15 @@ const slot = `api-key ${location.pathname}`;
 /** Far above a generated key, and below any limit on headers: a 431 would not bring the prompt back. */
 const maxLength = 512;
 
-let apiKey = inStorage(storage => storage.getItem(slot));
+const storedKey = () => inStorage(storage => storage.getItem(slot));
+
+let apiKey = storedKey();
 
 /** The node wants a key, and the page has none that it takes. */
 let isLocked = false;
 
-let presentKey = new AbortController();
-
 export const hasApiKey = () => apiKey !== null;
 export const needsApiKey = () => isLocked;
-
-/** Each listener must at once remove from the page whatever the earlier API key has read. */
-export const onApiKeyChange = listener => listeners.push(listener);
-
-/** Aborts when the API key changes, so that no late answer brings back what the earlier one has read. */
-export const untilApiKeyChanges = () => presentKey.signal;
 
 export function startAccess() {
     byId('unencrypted').hidden = isSecureContext;
@@ -40,12 +34,30 @@ export function startAccess() {
         if (event.key === 'Escape' && !event.isComposing && !isLocked)
             keepApiKey();
     });
-    byId('forget-api-key').addEventListener('click', () => {
-        lock(null);
-        // Also drops what was typed.
-        location.reload();
-    });
+    byId('forget-api-key').addEventListener('click', forget);
+    window.addEventListener('pagehide', () => hasApiKey() && suspend());
     hidePrompt();
+}
+
+function forget() {
+    lock(null);
+    // Also drops the editor's hidden edits.
+    location.reload();
+}
+
+/**
+ * The back/forward cache keeps a page whole, while a later page of the tab may forget or change the API key. So the
+ * page goes there without a key, and takes the tab's present one when it returns.
+ */
+function suspend() {
+    changeKey(null);
+    window.addEventListener('pageshow', () => {
+        const key = storedKey();
+        if (key === null)
+            forget();
+        else
+            changeKey(key);
+    }, { once: true });
 }
 
 /** `fetch` with the key. A 401 brings up the prompt, unless it is a proxy's own login or concerns an earlier key. */
@@ -76,11 +88,10 @@ function use(key) {
     const fault = faultOf(key);
     if (fault)
         return showPrompt(fault);
-    [apiKey, isLocked] = [key, false];
     inStorage(storage => storage.setItem(slot, key));
+    changeKey(key);
     hidePrompt();
     byId('change-api-key').focus();
-    announceChange();
 }
 
 function keepApiKey() {
@@ -89,22 +100,19 @@ function keepApiKey() {
 }
 
 function lock(fault) {
-    [apiKey, isLocked] = [null, true];
     inStorage(storage => storage.removeItem(slot));
-    announceChange();
+    changeKey(null);
     showPrompt(fault);
 }
 
-function announceChange() {
-    presentKey.abort();
-    presentKey = new AbortController();
-    listeners.forEach(listener => listener());
+function changeKey(key) {
+    [apiKey, isLocked] = [key, key === null];
+    endSession();
 }
 
 /** The rest of the page is only hidden, so unsaved edits survive a change of the key. */
 function showPrompt(fault) {
     document.body.classList.add('prompting');
-    document.querySelector('dialog[open]')?.close();
     byId('keep-api-key').hidden = isLocked;
     render(byId('api-key-fault'), fault);
     input.focus();

@@ -1,6 +1,6 @@
 // The dialog that deletes a folder: it counts the keys, asks, and then deletes them page by page.
 
-import { render } from './dom.js';
+import { holdOpen, render } from './dom.js';
 import { count, counted } from './format.js';
 import { largestAnswer } from './listing.js';
 import { reasonOf } from './node.js';
@@ -22,12 +22,8 @@ export function startFolderDeletion(callbacks) {
     // On a narrow screen, the second half of a double click on "Delete folder" may land on this button.
     confirmButton.addEventListener('click', event => event.detail > 1 || deleteKeys(job));
     cancelButton.addEventListener('click', () => job.isDeleting ? stop() : dialog.close());
-    dialog.addEventListener('cancel', event => {
-        if (job.isDeleting) {
-            event.preventDefault();
-            stop();
-        }
-    });
+    dialog.addEventListener('cancel', () => job.isDeleting && stop());
+    holdOpen(dialog, () => job.isDeleting);
     dialog.addEventListener('close', onClosed);
     window.addEventListener('beforeunload', event => job?.isDeleting && event.preventDefault());
 }
@@ -102,6 +98,7 @@ function onClosed() {
     closed.counting.abort();
     closed.isStopped = true;
     render(byId('deletion-status'));
+    render(byId('deletion-prefix'));
     if (closed.isDone)
         listener.onDeleted(closed.prefix);
 }

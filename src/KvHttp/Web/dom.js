@@ -28,6 +28,32 @@ export function render(parent, ...children) {
         parent.lastChild.remove();
 }
 
+/** Empties the fields for good: Undo brings nothing back. */
+export function clearForm(form) {
+    form.reset();
+    form.querySelectorAll('input, textarea').forEach(forgetUndo);
+}
+
+/** Chromium forgets a field's undo history only when the field leaves the page. */
+export function forgetUndo(field) {
+    const mark = new Text();
+    field.replaceWith(mark);
+    mark.replaceWith(field);
+}
+
+/** Escape does not close the dialog while it is busy, so that the outcome is seen. */
+export function holdOpen(dialog, isBusy) {
+    dialog.addEventListener('cancel', event => {
+        if (!isBusy())
+            return;
+        // Browsers do not let a page refuse a second Escape.
+        if (event.cancelable)
+            event.preventDefault();
+        else
+            dialog.addEventListener('close', () => dialog.showModal(), { once: true, capture: true });
+    });
+}
+
 function fill(element, attributes, children) {
     for (const [name, value] of Object.entries(attributes ?? {})) {
         if (value !== null && value !== undefined && value !== false)

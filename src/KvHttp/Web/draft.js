@@ -1,6 +1,6 @@
 // The editor's text area and its choice of view: bytes go in, and the edited bytes come out.
 
-import { render } from './dom.js';
+import { forgetUndo, render } from './dom.js';
 import { views } from './views.js';
 
 const { content, view: choice } = document.getElementById('editor').elements;
@@ -25,10 +25,7 @@ export function lock(value) {
 
 export function clear() {
     [shown, content.value] = [null, ''];
-    // Chromium forgets a field's undo history only when the field leaves the page. Undo would bring the old text back.
-    const next = content.nextSibling;
-    content.remove();
-    next.before(content);
+    forgetUndo(content);
     lock(isLocked);
 }
 

@@ -1,6 +1,5 @@
 // The open key. Each write names the version that the user has seen, and only the user discards edits.
 
-import { onApiKeyChange } from './access.js';
 import { showConflict } from './conflict.js';
 import { h, render } from './dom.js';
 import * as draft from './draft.js';
@@ -8,8 +7,11 @@ import { expiryFields } from './expiry.js';
 import { followKey, whileVisible } from './follow.js';
 import { failureOf } from './node.js';
 import { knowsRights, mayRead, mayWrite, onRights } from './rights.js';
+import { onSessionEnd } from './session.js';
 import { remove, save } from './store.js';
+import { onTurnChange } from './turn.js';
 import { factsOf, keyText } from './value.js';
+import { isJson } from './views.js';
 
 const byId = id => document.getElementById(id);
 const form = byId('editor');
@@ -25,7 +27,7 @@ let base = null;
 /** A different value that has arrived while there were edits. */
 let theirs = null;
 
-/** `{ base, restore }`: edits from before a change of the API key, hidden until the present one has read the key. */
+/** `{ base, restore }`: edits from an earlier session, hidden until the present API key has read the key. */
 let withheld = null;
 
 let isWriting = false;
@@ -36,24 +38,25 @@ export function startEditor(callbacks) {
     listener = callbacks;
     form.addEventListener('submit', event => {
         event.preventDefault();
-        saveOver(base);
+        saveEdits();
     });
     form.addEventListener('input', ({ target }) => target.name === 'view' ? warn(draft.switchView()) : onTyped());
     form.addEventListener('keydown', event => {
         if (event.key === 'Escape' && !event.isComposing)
             close();
         else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey))
-            saveOver(base);
+            saveEdits();
     });
     byId('overwrite').addEventListener('click', () => saveOver(theirs));
     byId('discard').addEventListener('click', discard);
     byId('delete').addEventListener('click', deleteKey);
     byId('close').addEventListener('click', close);
-    onApiKeyChange(() => {
+    onSessionEnd(() => {
         withhold();
         resume();
     });
     onRights(resume);
+    onTurnChange(resume);
     window.addEventListener('beforeunload', event => isEdited() && event.preventDefault());
 }
 
@@ -127,16 +130,19 @@ function onValue(value) {
         theirs = null;
     } else if (!isValueEdited()) {
         adopt(value);
-        say(value.tag === null ? 'The key was deleted or has expired.' : 'Updated: someone has changed the value.');
+        sayOfChange(
+            value.tag === null ? 'The key was deleted or has expired.' : 'Updated: someone has changed the value.');
     } else if (value.tag !== null && draft.equals(value.bytes)) {
-        // Usually a write of ours whose answer was lost.
+        // A write of ours whose answer was lost, or somebody else's with another expiry: the page cannot tell.
         [base, theirs] = [value, null];
-        say('Saved: the stored value matches your edits.');
+        sayOfChange('The stored value now matches your edits.');
     } else {
         theirs = value;
     }
     show();
 }
+
+const sayOfChange = change => say([change, expiry.ttl() !== null && ' Save to set the expiry that you have chosen.']);
 
 function adopt(value, view) {
     [base, theirs] = [{ bytes: base?.bytes ?? new Uint8Array(), ...value }, null];
@@ -154,8 +160,11 @@ function discard() {
     show();
 }
 
+/** Creating a deleted key again overwrites nothing, so it needs no "Save mine anyway". */
+const saveEdits = () => saveOver(theirs?.tag === null ? theirs : base);
+
 async function saveOver(replaced) {
-    if (base === null || !mayWrite(key) || !form.reportValidity())
+    if (isWriting || base === null || !mayWrite(key) || !form.reportValidity())
         return;
     const [fault, edited, ttl] = [draft.fault(), draft.bytes(), expiry.ttl()];
     const hadExpiry = base.expiresAt !== undefined;
@@ -163,6 +172,8 @@ async function saveOver(replaced) {
         return warn(fault);
     if (replaced.tag !== null && !theirs && !isEdited())
         return answer('No changes to save.');
+    if (isJson(base.bytes) && !isJson(edited) && !confirm('The value was JSON, and now it is not. Save it anyway?'))
+        return warn('Not saved: the value is no longer JSON.');
     await write({ doing: 'Saving…', failed: 'Not saved' }, () => save(key, replaced.tag, edited, ttl), written => {
         if (expiry.ttl() === ttl)
             expiry.reset();
@@ -187,8 +198,6 @@ async function deleteKey() {
  * @param conclude Gets that value, and returns what to tell the user.
  */
 async function write({ doing, failed }, send, conclude) {
-    if (isWriting)
-        return;
     isWriting = true;
     follow(null);
     say(doing);
@@ -197,7 +206,7 @@ async function write({ doing, failed }, send, conclude) {
         if (!written) {
             warn(`${failed}: the key has changed since you read it.`);
         } else if (base !== null) {
-            // Otherwise the API key has changed meanwhile, and the new one must read the value itself.
+            // Otherwise the session has ended meanwhile, and the next one must read the value itself.
             [base, theirs] = [written, null];
             answer(conclude(written));
         }
@@ -234,5 +243,10 @@ function show() {
     showConflict(base, theirs);
 }
 
-const facts = isLocked => base.tag !== null ? factsOf(base)
-    : ['This key has no value now.', !isLocked && ' Saving creates it, without an expiry unless you choose one.'];
+function facts(isLocked) {
+    if (base.tag !== null)
+        return factsOf(base);
+    if (theirs)
+        return 'This key had no value when you began to edit it.';
+    return ['This key has no value now.', !isLocked && ' Saving creates it, without an expiry unless you choose one.'];
+}

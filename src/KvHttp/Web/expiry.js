@@ -3,6 +3,7 @@
 import { h, render } from './dom.js';
 
 const units = { s: 'seconds', m: 'minutes', h: 'hours', d: 'days' };
+const usualUnit = 'h';
 
 /**
  * Fills the container, which is in a form. Returns `{ ttl, reset }`: `ttl()` gives the choice as the node reads it, or
@@ -16,7 +17,7 @@ export function expiryFields(container, { canKeep }) {
     const amount = h('input',
         { type: 'number', min: 1, value: 1, required: true, inputmode: 'numeric', 'aria-label': 'Time to live' });
     const unit = h('select', { 'aria-label': 'Unit' },
-        Object.entries(units).map(([value, name]) => h('option', { value, selected: value === 'h' }, name)));
+        Object.entries(units).map(([value, name]) => h('option', { value, selected: value === usualUnit }, name)));
     const duration = h('fieldset', null, amount, unit);
     // A disabled field is not validated.
     const offerDuration = isOffered => duration.hidden = duration.disabled = !isOffered;
@@ -26,7 +27,7 @@ export function expiryFields(container, { canKeep }) {
     return {
         ttl: () => ({ keep: null, never: '0', after: `${amount.valueAsNumber}${unit.value}` })[choice.value],
         reset() {
-            choice.selectedIndex = 0;
+            [choice.selectedIndex, amount.value, unit.value] = [0, amount.defaultValue, usualUnit];
             offerDuration(false);
         },
     };

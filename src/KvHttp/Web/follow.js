@@ -2,7 +2,9 @@
 
 import { serverEvents } from './events.js';
 import { reasonOf } from './node.js';
+import { newestOnly } from './session.js';
 import { changed, list, read, url } from './store.js';
+import { hasTurn } from './turn.js';
 
 export const retryInterval = 2000;
 
@@ -17,30 +19,31 @@ const maxSilence = 15_000;
 export const pause = ms => new Promise(resume => setTimeout(resume, ms));
 
 /**
- * Holds one task, which gets an AbortSignal and runs only while the tab is visible: a browser has just six connections
- * to a node for all its tabs. Returns a function that replaces the task; null ends it.
+ * Holds one task, which gets an AbortSignal and runs only while the tab is visible, and until the session ends. Returns
+ * a function that replaces the task; null ends it.
  */
 export function whileVisible() {
+    const nextRun = newestOnly();
     let task = null;
-    let running = null;
     const run = next => {
-        running?.abort();
-        [task, running] = [next, new AbortController()];
+        const signal = nextRun();
+        task = next;
         if (!document.hidden)
-            task?.(running.signal);
+            task?.(signal);
     };
     document.addEventListener('visibilitychange', () => run(task));
     return run;
 }
 
-/** Reports the key's value, and each later one. Where the node refuses long polls, this amounts to polling. */
+/** Reports the key's value, and each later one. Without the turn, or where the node refuses long polls, it polls. */
 export async function followKey(key, signal, { onValue, onLost }) {
+    const waits = hasTurn();
     while (!signal.aborted) {
         let value = null;
         try {
-            for (value = await read(key, signal); !signal.aborted; value = await changed(key, value, signal)) {
+            for (value = await read(key, signal); !signal.aborted; value = await changed(key, value, waits, signal)) {
                 onValue(value);
-                await pause(100);
+                await pause(waits ? 100 : retryInterval);
             }
         } catch (error) {
             const reason = reasonOf(error);
@@ -53,8 +56,10 @@ export async function followKey(key, signal, { onValue, onLost }) {
     }
 }
 
-/** Reports changes, and the state of the watch: `connecting`, `live`, `broken` or, for good, `costly`. */
+/** Reports changes, and the state of the watch: `connecting`, `live`, `broken`; for good, `costly` or `shared`. */
 export async function followPrefix(prefix, signal, { onChange, onState }) {
+    if (!hasTurn())
+        return onState('shared');
     const position = {};
     while (!signal.aborted) {
         let state = 'broken';

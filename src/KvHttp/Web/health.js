@@ -1,7 +1,7 @@
 // The ring's verdict and warnings, as the node gives them. The page judges nothing itself.
 
 import { h } from './dom.js';
-import { counted, date } from './format.js';
+import { counted, date, time } from './format.js';
 import { isLarge, shortName } from './members.js';
 
 const meanings = {
@@ -13,6 +13,12 @@ export function verdict(report) {
     const { status } = report.health;
     return [h('strong', { class: `verdict ${status}` }, `The ring is ${status}.`), ' ', meanings[status]?.(report)];
 }
+
+/** For a page that has lost its node. */
+export const lastVerdict = report => [
+    h('strong', { class: 'verdict unknown' }, 'The state of the ring is unknown.'),
+    ` The last report, at ${time(report.time)}, said “${report.health.status}”.`,
+];
 
 export const reasons = report => reasonsIn(report).map(({ message, remedy, nodes, since }) => h('li', null,
     h('p', null, h('strong', null, sentence(message, text => withShortNames(text, nodes, report.members)))),

@@ -6,6 +6,7 @@ import { readPage, trailToKey } from './listing.js';
 import { reasonOf } from './node.js';
 import { knowsRights, mayRead, mayWrite } from './rights.js';
 import { highlightChanges, scrollToRow, showCrumbs, showRows } from './rows.js';
+import { onTurnChange } from './turn.js';
 
 const byId = id => document.getElementById(id);
 const followPage = whileVisible();
@@ -15,6 +16,7 @@ const watchStates = {
     connecting: 'Connecting…',
     live: 'Live: changes appear as they happen.',
     broken: 'Live updates are interrupted. Reconnecting; meanwhile the list refreshes every few seconds.',
+    shared: 'Another window is live, so this list refreshes every few seconds.',
     costly: 'This prefix is too large or busy to watch, so the list refreshes every few seconds.',
 };
 
@@ -43,6 +45,7 @@ new IntersectionObserver(entries => {
     isInSight = entries.at(-1).isIntersecting;
     watch();
 }).observe(byId('browse-keys'));
+onTurnChange(watch);
 
 /**
  * Begins anew. Requests for the earlier place are aborted, so their answers never arrive.

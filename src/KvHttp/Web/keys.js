@@ -1,6 +1,5 @@
 // Where the key browser is. The user's steps go into the URL, and the URL's steps onto the screen; neither writes.
 
-import { onApiKeyChange } from './access.js';
 import { askToDelete, startFolderDeletion } from './deletion.js';
 import { focusEditor, startEditor, tryOpen } from './editor.js';
 import { browse, hideList, keepHeadingInView, outdate, shownPage, showPlace, turnTo } from './keylist.js';
@@ -9,6 +8,7 @@ import { askForNewKey, startNewKey } from './newkey.js';
 import { linkTo, parentOf, readLink, root } from './place.js';
 import { mayWrite, onRights } from './rights.js';
 import { focusOn, startRows } from './rows.js';
+import { onSessionEnd } from './session.js';
 
 const byId = id => document.getElementById(id);
 const prefixField = byId('browse').elements.prefix;
@@ -32,7 +32,7 @@ export function startKeyBrowser() {
     startEditor({ onWritten: outdate, onClosed });
     startNewKey(onCreated);
     startFolderDeletion({ onProgress: outdate, onDeleted });
-    onApiKeyChange(() => place && showList());
+    onSessionEnd(() => place && showList());
     onRights(onNewRights);
     window.addEventListener('popstate', () => followUrl(history.state === null));
     followUrl(true);

@@ -1,10 +1,11 @@
 // Keeps the page up to date, and says when it cannot.
 
-import { needsApiKey, onApiKeyChange, startAccess, untilApiKeyChanges } from './access.js';
+import { needsApiKey, startAccess } from './access.js';
 import { h, render } from './dom.js';
-import { count, rate, time } from './format.js';
-import { reasons, verdict, warnings } from './health.js';
-import { hints, pendingHints } from './hints.js';
+import { figures } from './figures.js';
+import { time } from './format.js';
+import { lastVerdict, reasons, verdict, warnings } from './health.js';
+import { hints } from './hints.js';
 import { keepHeadingInView } from './keylist.js';
 import { startKeyBrowser } from './keys.js';
 import { byZone } from './members.js';
@@ -15,11 +16,14 @@ import { replicas } from './replicas.js';
 import { onRequest } from './request.js';
 import { mayMonitor, refreshRights } from './rights.js';
 import { ring } from './ring.js';
+import { newestOnly, onSessionEnd } from './session.js';
+import { startTurns } from './turn.js';
 
 const interval = 2000;
 const linksPerZone = 3;
 const byId = id => document.getElementById(id);
 const replicasInvitation = byId('replicas').textContent;
+const [nextRefresh, nextReplicas] = [newestOnly(), newestOnly()];
 
 let report = null;
 let key = null;
@@ -30,18 +34,21 @@ let lostAt = null;
 const forbidden = new Set();
 
 async function refresh() {
-    const apiKeyChange = untilApiKeyChanges();
+    const signal = nextRefresh();
     try {
-        await refreshRights();
-        await showCluster();
+        await refreshRights(signal);
+        if (signal.aborted)
+            return;
+        await showCluster(signal);
         found();
     } catch (error) {
         const reason = reasonOf(error);
-        if (!needsApiKey() && !apiKeyChange.aborted)
+        if (!needsApiKey() && !signal.aborted)
             lost(reason);
+        return;
     }
-    if (key !== null && lostAt === null && !forbidden.has('replicas'))
-        await showReplicas(key);
+    if (key !== null && !forbidden.has('replicas'))
+        await showReplicas();
 }
 
 function refreshAll() {
@@ -56,14 +63,14 @@ function forget() {
     found();
 }
 
-async function showCluster() {
+async function showCluster(signal) {
     if (!mayMonitor())
         return hideCluster('The state of the ring needs an API key with the role monitor.');
     if (forbidden.has('cluster'))
         return;
     const isFirst = report === null;
     try {
-        report = await clusterReport();
+        report = await clusterReport(signal);
     } catch (error) {
         if (error.status !== 403)
             throw error;
@@ -83,18 +90,19 @@ function hideCluster(why) {
     render(byId('summary'), why);
 }
 
-async function showReplicas(asked) {
+async function showReplicas() {
+    const signal = nextReplicas();
     let known = null;
     let shown;
     try {
-        known = await keyReport(asked);
+        known = await keyReport(key, signal);
         shown = replicas(known);
     } catch (error) {
-        if (error.status === 403 && asked === key)
+        if (error.status === 403 && !signal.aborted)
             forbidden.add('replicas');
         shown = h('p', null, `The replicas cannot be shown: ${reasonOf(error)}.`);
     }
-    if (asked !== key)
+    if (signal.aborted)
         return;
     render(byId('replicas'), shown);
     partition = known?.partition ?? null;
@@ -119,17 +127,6 @@ function showNodes() {
     render(byId('nodes'), nodes(report, opened));
 }
 
-function figures(members) {
-    const last = members.map(member => member.report?.traffic.recent.at(-1)).filter(Boolean);
-    const sum = (list, value) => list.reduce((total, item) => total + value(item), 0);
-    const failed = sum(members.flatMap(member => member.report?.traffic.recent ?? []), sample => sample.errors);
-    return [
-        ['Requests', rate(sum(last, sample => sample.requests / sample.seconds))],
-        ['Refused or failed, 10 min', count(failed)],
-        ['Pending hints', count(pendingHints(members))],
-    ].map(([name, value]) => h('div', null, h('dt', null, name), h('dd', null, value)));
-}
-
 function found() {
     lostAt = null;
     render(byId('notice'));
@@ -148,6 +145,8 @@ function lost(reason) {
         others.length > 0 && [' Other nodes: ', others.map((member, index) =>
             [index > 0 && ', ', h('a', { href: member.report.url }, member.report.url)]), '.']);
     byId('notice').hidden = false;
+    if (report)
+        render(byId('summary'), lastVerdict(report));
     document.body.classList.add('stale');
 }
 
@@ -160,15 +159,16 @@ async function run() {
 }
 
 startAccess();
-onApiKeyChange(() => {
+startTurns();
+onSessionEnd(() => {
     forget();
     refreshAll();
 });
 startKeyBrowser();
-onRequest(async sent => {
+onRequest(sent => {
     key = sent;
     forbidden.delete('replicas');
-    await showReplicas(key);
+    return showReplicas();
 });
 // An expanded row gets its card now. The event does not bubble, so it is captured.
 byId('nodes').addEventListener('toggle', () => report && showNodes(), { capture: true });

@@ -1,6 +1,7 @@
 // Requests to the node that served the page.
 
-import { fetchWithKey, needsApiKey, untilApiKeyChanges } from './access.js';
+import { fetchWithKey, needsApiKey } from './access.js';
+import { untilSessionEnds } from './session.js';
 
 const unconfirmed = 'Not confirmed, but it may still take effect';
 
@@ -25,25 +26,25 @@ export function reasonOf(error) {
 export const failureOf = (error, failed) => `${error.mayHaveWritten ? unconfirmed : failed}. `
     + `The request to the node failed: ${reasonOf(error)}.`;
 
-export const callerRights = () => report('v0/access');
+export const callerRights = signal => report('v0/access', signal);
 
-export const clusterReport = () => report('v0/cluster?brief=1');
+export const clusterReport = signal => report('v0/cluster?brief=1', signal);
 
 /** Which replicas hold a key, and what. */
-export const keyReport = key => report(`v0/replicas?id=${encodeURIComponent(key)}`);
+export const keyReport = (key, signal) => report(`v0/replicas?id=${encodeURIComponent(key)}`, signal);
 
-const report = path => ask(path, { timeoutMs: 5000 }, response => response.json());
+const report = (path, signal) => ask(path, { timeoutMs: 5000, signal }, response => response.json());
 
 /**
  * Passes a successful or `expected` response to `take`. Throws NoAnswer otherwise, also when `signal` aborts, and for a
- * read that the API key does not outlast.
+ * read that the session does not outlast.
  */
 export async function ask(path, { timeoutMs, signal, expected = [], ...request }, take) {
     if (needsApiKey())
         throw new NoAnswer('an API key is required', { status: 401 });
     const isWrite = request.method !== undefined;
     const timeout = AbortSignal.timeout(timeoutMs);
-    const unwanted = AbortSignal.any([signal, !isWrite && untilApiKeyChanges()].filter(Boolean));
+    const unwanted = AbortSignal.any([signal, !isWrite && untilSessionEnds()].filter(Boolean));
     let response;
     try {
         response = await fetchWithKey(path, { ...request, signal: AbortSignal.any([unwanted, timeout]) });

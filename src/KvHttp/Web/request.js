@@ -1,17 +1,21 @@
 // The form that tries a request, and its answer.
 
-import { fetchWithKey, hasApiKey, onApiKeyChange, untilApiKeyChanges } from './access.js';
+import { fetchWithKey, hasApiKey } from './access.js';
 import { h, render } from './dom.js';
 import { bytes, milliseconds } from './format.js';
 import { lookUp, noteOnDeletion, questionFor } from './question.js';
 import { mayWriteSome, onRights } from './rights.js';
+import { newestOnly, onSessionEnd, untilSessionEnds } from './session.js';
 import { readable } from './value.js';
 
 const form = document.getElementById('request');
 const status = document.getElementById('status');
 const answer = document.getElementById('answer');
+const earlier = document.getElementById('earlier');
+const nextRequest = newestOnly();
 const { condition, etag } = form.elements;
 const invitation = status.textContent;
+const notSent = 'was not sent';
 const shownHeaders = ['ETag', 'Kv-Expires-At', 'Kv-Acks', 'Retry-After'];
 
 /** Calls back with the key after each answer. */
@@ -20,32 +24,41 @@ export function onRequest(done) {
     form.addEventListener('submit', async event => {
         event.preventDefault();
         const request = read(event.submitter?.value ?? 'GET');
-        render(status, `${request.method}…`);
-        render(answer);
-        if (await confirmAndSend(request))
+        const [signal, session] = [nextRequest(), untilSessionEnds()];
+        clear(`${request.method}…`);
+        const outcome = await confirmAndSend(request, signal);
+        if (!signal.aborted && outcome !== notSent)
             done(request.key);
+        // A newer request has taken the place of the response, but the fate of a write must not go unseen.
+        if (signal.aborted && !session.aborted && request.method !== 'GET') {
+            earlier.append(h('p', { class: 'note' },
+                `The earlier ${request.method} of ${JSON.stringify(request.key)} ${outcome}.`));
+        }
     });
-    onApiKeyChange(() => {
-        etag.value = '';
-        render(status, invitation);
-        render(answer);
+    onSessionEnd(() => {
+        etag.disabled = true;
+        clear(invitation);
     });
     onRights(() => form.classList.toggle('locked', !mayWriteSome()));
 }
 
-/** False if nothing was sent, or the API key has changed since. */
-async function confirmAndSend(request) {
-    const signal = untilApiKeyChanges();
+function clear(message) {
+    render(status, message);
+    render(answer);
+    render(earlier);
+}
+
+/** Returns what has become of the request, as the end of a sentence. */
+async function confirmAndSend(request, signal) {
     const present = request.method === 'GET' ? null : await lookUp(request.key);
     if (signal.aborted)
-        return false;
+        return notSent;
     const question = present && questionFor(request, present);
     if (question && !confirm(question)) {
-        render(status, `${request.method} was not sent.`);
-        return false;
+        render(status, `${request.method} ${notSent}.`);
+        return notSent;
     }
-    await send(request, present, signal);
-    return !signal.aborted;
+    return send(request, present, signal);
 }
 
 /** What the form says: options that are left empty, or mean nothing to the method, are left out. */
@@ -87,19 +100,24 @@ async function send(request, present, signal) {
         const { url, method, headers } = request;
         const response = await fetchWithKey(url, { method, headers, body: request.body });
         const body = await response.arrayBuffer();
-        if (signal.aborted)
-            return;
-        const note = method === 'DELETE' && response.ok && noteOnDeletion(request.key, present);
-        show(request, response, body, performance.now() - began, note);
-        rememberTag(request, response);
+        if (!signal.aborted) {
+            const note = method === 'DELETE' && response.ok && noteOnDeletion(request.key, present);
+            show(request, response, body, performance.now() - began, note);
+            rememberTag(request, response);
+        }
+        return `got ${response.status} ${response.statusText}`;
     } catch {
-        if (signal.aborted)
-            return;
-        render(status, h('strong', null, 'No response'), ': the node is down, or the connection was lost.');
-        render(answer,
-            request.method !== 'GET' && h('p', null, 'The outcome is unknown: the write may still become visible.'),
-            curl(request));
+        if (!signal.aborted)
+            showSilence(request);
+        return 'got no response, and may still take effect';
     }
+}
+
+function showSilence(request) {
+    render(status, h('strong', null, 'No response'), ': the node is down, or the connection was lost.');
+    render(answer,
+        request.method !== 'GET' && h('p', null, 'The outcome is unknown: the write may still become visible.'),
+        curl(request));
 }
 
 function show(request, response, body, took, note) {

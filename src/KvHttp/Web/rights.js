@@ -1,15 +1,17 @@
 // What the present API key may do. The page offers nothing else; the node checks each request all the same.
 
-import { hasApiKey, onApiKeyChange } from './access.js';
+import { hasApiKey } from './access.js';
 import { callerRights } from './node.js';
+import { endSession, onSessionEnd } from './session.js';
 
 const everything = { read: [''], write: [''], monitor: true };
 const listeners = [];
+const lossNote = document.getElementById('rights-lost');
 
 /** Null until the node has accepted the API key. */
 let rights = null;
 
-onApiKeyChange(() => rights = null);
+onSessionEnd(() => [rights, lossNote.hidden] = [null, true]);
 
 export const knowsRights = () => rights !== null;
 
@@ -26,20 +28,28 @@ export const mayMonitor = () => rights?.monitor === true;
 export const readableWithin = prefix => (rights?.read ?? []).filter((granted, _, all) =>
     granted.startsWith(prefix) && !covers(all.filter(other => other !== granted), granted));
 
-/** Throws NoAnswer. */
-export async function refreshRights() {
+/** Ends the session if the API key may no longer read all that it could. Throws NoAnswer. */
+export async function refreshRights(signal) {
     if (rights !== null && (!hasApiKey() || rights === everything))
         return;
-    const answered = await askRights();
+    const answered = await askRights(signal);
+    if (rights !== null && !readsAllOf(rights, answered)) {
+        endSession();
+        lossNote.hidden = false;
+        return;
+    }
     const isNew = JSON.stringify(answered) !== JSON.stringify(rights);
     rights = answered;
     if (isNew)
         listeners.forEach(listener => listener());
 }
 
-async function askRights() {
+const readsAllOf = (before, now) =>
+    before.read.every(prefix => covers(now.read, prefix)) && (now.monitor || !before.monitor);
+
+async function askRights(signal) {
     try {
-        return await callerRights();
+        return await callerRights(signal);
     } catch (error) {
         // A proxy may not pass the route on.
         if ([400, 403, 404].includes(error.status))

@@ -34,9 +34,9 @@ export async function list({ limit, ...query }, signal) {
 
 export const read = (id, signal) => ask(url('entity', { id }), { signal, timeoutMs, expected: [404] }, valueOf);
 
-/** The key's value as soon as it differs from the one seen; that one after a while without a change. */
-export const changed = (id, seen, signal) => ask(
-    url('watch', { id, seen: seen.tag ?? 'none', wait }),
+/** The key's value as soon as it differs from the one seen; that one after a while, or at once unless `mayWait`. */
+export const changed = (id, seen, mayWait, signal) => ask(
+    url('watch', { id, seen: seen.tag ?? 'none', wait: mayWait ? wait : 0 }),
     { signal, timeoutMs: wait + timeoutMs, expected: [304, 404] },
     answer => answer.status === 304 ? seen : valueOf(answer));
 

@@ -13,6 +13,11 @@ const maxDepth = 16;
 
 export const views = { text: asText, json: asJson, hex: asHex };
 
+export function isJson(bytes) {
+    const plain = asText(bytes);
+    return plain !== null && !jsonFault(plain.text);
+}
+
 /** A textarea turns every line ending into LF, so the value's own ending is put back. Mixed ones could not be. */
 function asText(bytes) {
     const whole = textOf(bytes);
@@ -46,10 +51,12 @@ function asJson(bytes) {
     const gap = ['', ' '].find(gap => oneLine(body, gap) === body);
     if (gap === undefined)
         return { ...plain, fault };
+    const text = indented(body);
+    const compact = typed => jsonFault(typed) ? unindented(typed, text, gap) : oneLine(typed, gap);
     return {
-        text: indented(body),
+        text,
         note: 'Indented here, and saved on one line as it was.',
-        encode: typed => plain.encode(jsonFault(typed) ? typed : oneLine(typed, gap) + plain.text.slice(body.length)),
+        encode: typed => plain.encode(compact(typed) + plain.text.slice(body.length)),
         fault,
     };
 }
@@ -78,6 +85,23 @@ function indented(json) {
             default: return token;
         }
     }).join('');
+}
+
+/**
+ * Takes the layout of `indented` out of broken JSON, which the user carries to another view. It goes by lines, since a
+ * missing quote makes tokens of a string's words.
+ */
+function unindented(typed, shown, gap) {
+    const shownLines = new Set(shown.split('\n'));
+    // The user has replaced the whole text, so its layout is the user's.
+    if (!typed.split('\n').some(line => shownLines.has(line)))
+        return typed;
+    const joined = typed
+        .replace(/^((?: {2})+[^ \n][^"\\\n]*(?:\\.[^"\\\n]*)*"): /gm, `$1:${gap}`)
+        .replace(/(?<=\w)\n(?: {2})+(?=[\w-])/g, ' ')
+        .replace(/(,?)\n(?:(?: {2})+|(?=[}\]]))/g, (_, comma) => comma && comma + gap);
+    // A line break within a string is the user's, and must not vanish as if it had been no fault.
+    return jsonFault(joined) ? joined : typed;
 }
 
 /** Its `encode` gives null for a text with a fault. */
