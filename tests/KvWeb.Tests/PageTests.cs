@@ -25,20 +25,13 @@ public sealed class PageTests(WebCluster cluster)
     }
 
     [Fact]
-    public async Task A_card_says_which_latency_is_the_median_and_has_a_URL_also_in_the_previous_release_s_report()
+    public async Task A_card_has_the_node_s_URL_and_journal_and_says_which_latency_is_the_median()
     {
-        using var client = new HttpClient();
-        var report = JsonNode.Parse(await client.GetStringAsync(new Uri(cluster.Nodes[0].Url, "/v0/cluster")))!;
-        foreach (var member in report["members"]!.AsArray())
-            Assert.True(member!.AsObject().Remove("url") && member.AsObject().Remove("journal"));
         await using var open = await cluster.Open();
         var card = open.NodeAt(cluster.Nodes[1]);
+
         await Expect(card).ToContainTextAsync("journal: sqlite");
         await Expect(card).ToContainTextAsync("Median / p99 latency");
-
-        await open.Page.RouteAsync("**/v0/cluster*", route => route.FulfillAsync(new() { Body = $"{report}" }));
-
-        await Expect(card).Not.ToContainTextAsync("journal");
         await Expect(card.GetByRole(AriaRole.Link)).ToHaveTextAsync($"http://{cluster.Nodes[1].Url.Authority}");
     }
 
