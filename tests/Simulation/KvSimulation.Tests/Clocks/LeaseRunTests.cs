@@ -18,6 +18,7 @@ public sealed class LeaseRunTests
 
         Assert.Empty(run.Objections);
         Assert.Contains(plan.Interruptions, one => one is { StopsClocks: true, IsLong: true });
+        Assert.True(run.Reached["leases: rival delayed by a jump"] > 0, $"no rival was delayed: {run.Reached}");
         var operations = run.History.Operations;
         Assert.Contains(operations, rival => rival is { IsConditionFailed: true, Version: not null });
         Assert.Contains(operations, renewal => renewal is { Kind: OperationKind.Expire, IsAcknowledged: true });
