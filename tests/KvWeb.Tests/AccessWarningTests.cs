@@ -44,7 +44,7 @@ public sealed class AccessWarningTests(WebCluster cluster)
             (await browser.Other.GetAsync(new Uri(ring.UrlOf(ring[0]), "/v0/entity?id=k"))).Dispose();
         await browser.SignIn(ring.Secure.AdminKey);
 
-        await Expect(browser.Page.Locator("#figures div", new() { HasText = "Refused or failed" }).Locator("dd"))
+        await Expect(browser.Page.Locator("#figures div", new() { HasText = "Refused or failed" }).Locator("dd").First)
             .ToHaveTextAsync("40");
     }
 }
