@@ -57,7 +57,7 @@ internal sealed class BatchRunner : IBatchRunner
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left,
         IResultSink? sink = null)
     {
-        if (_ring.IsFollowerBehind())
+        if (_ring.IsFollowerBehind(operations.Select(static one => one.Options.Key)))
             context.Response.Headers["Kv-Follower-Behind"] = "1";
         var windows = WindowsOf(operations);
         var isFull = windows.IsFullFor(operations.Sum(one => one.Work.Cost));

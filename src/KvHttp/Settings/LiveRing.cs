@@ -21,8 +21,8 @@ internal sealed record LiveRing
     /// <summary>Whether clients are better served by the other nodes.</summary>
     public required Func<bool> IsWithdrawn { get; init; }
 
-    /// <summary>Whether the writers have left a backup's follower behind, on whichever node.</summary>
-    public Func<bool> IsFollowerBehind { get; init; } = static () => false;
+    /// <summary>Whether the writers have left a backup's follower of such a key behind, on any node.</summary>
+    public Func<IEnumerable<Key>, bool> IsFollowerBehind { get; init; } = static _ => false;
 
     public required Func<Hardware> Hardware { get; init; }
 

@@ -12,8 +12,8 @@ public sealed record ReadChanges(ChangeFilter Filter, ChangeCursor After) : Repl
     /// <summary>How long the node may wait for a change before it sends an empty page.</summary>
     internal TimeSpan Hold { get; init; }
 
-    /// <summary>The sender serves a backup's follower, which the writers have left behind.</summary>
-    internal bool IsFollowerBehind { get; init; }
+    /// <summary>That of a follower on the sender which the writers have left behind; null = there is none.</summary>
+    internal KeyPrefix? LaggingPrefix { get; init; }
 }
 
 /// <param name="Entries">In the order of their commits.</param>

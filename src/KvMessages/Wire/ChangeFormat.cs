@@ -16,9 +16,10 @@ internal static class ChangeFormat
             Log = read.After.Log,
             Position = read.After.Position,
             HoldMs = (uint)read.Hold.TotalMilliseconds,
-            FollowerBehind = read.IsFollowerBehind,
             Ring = read.Ring,
         };
+        if (read.LaggingPrefix is { } lagging)
+            proto.LaggingPrefix = ByteString.CopyFrom(lagging.Utf8.Span);
         if (ToProto.TimeoutOf(read, now) is { } timeout)
             proto.TimeoutMs = timeout;
         return proto;
@@ -28,7 +29,9 @@ internal static class ChangeFormat
         new ChangeFilter(Sorted(proto.Lengths), Sorted(proto.Hashes)), new ChangeCursor(proto.Log, proto.Position))
     {
         Hold = TimeSpan.FromMilliseconds(proto.HoldMs),
-        IsFollowerBehind = proto.FollowerBehind,
+        LaggingPrefix = proto.HasLaggingPrefix
+            ? KeyPrefix.Of(proto.LaggingPrefix.IsEmpty ? null : Valid.Key(proto.LaggingPrefix.Span))
+            : null,
         Ring = proto.Ring,
         Deadline = FromProto.DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };

@@ -1,20 +1,26 @@
+using System.Collections.Immutable;
+
 namespace KvNode.Peers;
 
 /// <summary>
-/// Whether the polls of some node say that the stream of a backup's follower is behind. Batches pass that on, so that
-/// an import can slow down. Safe to use from all threads.
+/// The prefixes for which the polls of some node say that the stream of a backup's follower is behind. Batches pass
+/// that on, so that an import of such keys can slow down. Safe to use from all threads.
 /// </summary>
 internal sealed class FollowerLag(TimeProvider time)
 {
-    private const long Never = long.MinValue;
-
     /// <summary>Longer than the time between the polls of a busy log.</summary>
     private static readonly TimeSpan ReportLife = TimeSpan.FromSeconds(1);
 
-    private long _reportedAt = Never;
+    private ImmutableDictionary<KeyPrefix, long> _reportedAt = ImmutableDictionary<KeyPrefix, long>.Empty;
 
-    public bool IsBehind => Volatile.Read(ref _reportedAt) is not Never and var at
-        && time.GetElapsedTime(at) < ReportLife;
+    /// <param name="keys">Are read only while some follower is behind.</param>
+    public bool IsBehind(IEnumerable<Key> keys) => Volatile.Read(ref _reportedAt) is { IsEmpty: false } reports
+        && reports.Any(report => IsRecent(report.Value) && keys.Any(report.Key.Matches));
 
-    public void Report() => Volatile.Write(ref _reportedAt, time.GetTimestamp());
+    public void Report(KeyPrefix prefix) => ImmutableInterlocked.Update(
+        ref _reportedAt,
+        reports => reports.RemoveRange(reports.Where(report => !IsRecent(report.Value)).Select(report => report.Key))
+            .SetItem(prefix, time.GetTimestamp()));
+
+    private bool IsRecent(long reportedAt) => time.GetElapsedTime(reportedAt) < ReportLife;
 }

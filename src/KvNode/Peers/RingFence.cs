@@ -56,8 +56,8 @@ internal sealed class RingFence(
     private IActorRef? Admit(ReplicaRequest request, IActorRef asker)
     {
         var ring = peers.Ring;
-        if (request is ReadChanges { IsFollowerBehind: true })
-            peers.FollowerLag.Report();
+        if (request is ReadChanges { LaggingPrefix: { } lagging })
+            peers.FollowerLag.Report(lagging);
         if (request is ForwardTransaction)
         {
             // It is for a coordinator, not a replica. Only its target can tell whether a copy of it is running.

@@ -18,7 +18,9 @@ internal sealed class WatchTable
     /// <summary>Needs an open watch.</summary>
     public TimeSpan ShortestTimeout => _open.Keys.Min(static watch => watch.Timeout);
 
-    public bool IsFollowerBehind => _open.Keys.Any(static watch => watch.IsFollowerBehind);
+    /// <summary>The shortest prefix of a follower that is behind; null if none is.</summary>
+    public KeyPrefix? LaggingPrefix =>
+        _open.Keys.Where(static watch => watch.IsFollowerBehind).MinBy(static one => one.Prefix.Utf8.Length)?.Prefix;
 
     public void Add(Watch watch)
     {

@@ -103,7 +103,7 @@ public sealed class StreamedBatchTests
     public async Task A_batch_tells_whether_a_follower_is_behind(bool isBehind, string? header)
     {
         await using var listener =
-            await Listener.StartAsync(ring: Usual.Ring with { IsFollowerBehind = () => isBehind });
+            await Listener.StartAsync(ring: Usual.Ring with { IsFollowerBehind = _ => isBehind });
 
         Assert.Equal(header, (await listener.PostAsync(Batch.Of()))["Kv-Follower-Behind"]);
         Assert.Equal(header, (await listener.PostAsync(Batch.Of(), headers: Lines))["Kv-Follower-Behind"]);

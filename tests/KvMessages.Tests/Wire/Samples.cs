@@ -130,7 +130,7 @@ internal static class Samples
             Deadline = Soon,
         },
         ["ReadChanges.held"] = new ReadChanges(ChangeFilter.Of(), new(7, 300)) { Hold = TimeSpan.FromSeconds(3) },
-        ["ReadChanges.behind"] = new ReadChanges(ChangeFilter.Of(), new(7, 300)) { IsFollowerBehind = true },
+        ["ReadChanges.behind"] = new ReadChanges(ChangeFilter.Of(), new(7, 300)) { LaggingPrefix = KeyPrefix.Empty },
         ["Changes.held"] = new Changes([], new(7, 300)) { HeldFor = TimeSpan.Zero },
         ["Changes"] = new Changes([new(Key.Of("b"), Version, false), new(Key.Of("ä"), Version, true)], new(7, 302))
         {

@@ -36,7 +36,7 @@ public sealed class RingFenceTests : ActorTest
     }
 
     [Fact]
-    public void A_poll_tells_the_node_for_a_second_that_a_follower_is_behind()
+    public void A_poll_tells_the_node_for_a_second_that_the_follower_of_a_prefix_is_behind()
     {
         var (time, stage) = (new FakeTimeProvider(), new Stage(this).Peers);
         var peers = new PeerTable(stage.Ring, stage.Self.Member, member => stage[member]) { FollowerLag = new(time) };
@@ -44,11 +44,12 @@ public sealed class RingFenceTests : ActorTest
         var poll = new ReadChanges(ChangeFilter.Of(), default);
 
         fence.Tell(poll, TestActor);
-        Assert.False(peers.FollowerLag.IsBehind);
-        fence.Tell(poll with { IsFollowerBehind = true }, TestActor);
-        Assert.True(peers.FollowerLag.IsBehind);
+        Assert.False(peers.FollowerLag.IsBehind([Key.Of("b"), Key.Of("a/1")]));
+        fence.Tell(poll with { LaggingPrefix = KeyPrefix.Of("a/") }, TestActor);
+        Assert.True(peers.FollowerLag.IsBehind([Key.Of("b"), Key.Of("a/1")]));
+        Assert.False(peers.FollowerLag.IsBehind([Key.Of("b")]));
         time.Advance(TimeSpan.FromSeconds(1));
-        Assert.False(peers.FollowerLag.IsBehind);
+        Assert.False(peers.FollowerLag.IsBehind([Key.Of("b"), Key.Of("a/1")]));
     }
 
     [Fact]

@@ -67,7 +67,7 @@ internal sealed class ModelHost : IWatchHost
 
     public int MostOpenCalls { get; private set; }
 
-    public bool IsFollowerBehind => _table.IsFollowerBehind;
+    public bool IsFollowerBehind => _table.LaggingPrefix is not null;
 
     public bool IsClosed { get; private set; }
 
