@@ -5,7 +5,7 @@ namespace KvCommands.Snapshots.Archive;
 /// <summary>The part of one chain that a history reads. Chains overlap, and may have gaps between them.</summary>
 /// <param name="Last">The point at which it ends.</param>
 /// <param name="CoveredUntil">
-/// The end of the earlier span, if that has all writes up to this one's first point; otherwise null.
+/// The end of the earlier span, if that reaches this one's first point, and so tells of its save; otherwise null.
 /// </param>
 /// <param name="PointBefore">The last point before the snapshot; null if there is none.</param>
 internal sealed record HistorySpan(
@@ -14,6 +14,12 @@ internal sealed record HistorySpan(
     /// <summary>Whether an earlier chain has a point after this one's save began.</summary>
     public bool IsSaveOverlapped { get; private init; }
 
+    /// <summary>
+    /// The earlier span has all writes from before this time; null if there is none. The time of its last point does
+    /// not tell, since a delayed stream stores an old state under the present time.
+    /// </summary>
+    public DateTimeOffset? EarlierCompleteUntil { get; private init; }
+
     /// <summary>The time of its first point.</summary>
     public DateTimeOffset First => Snapshot.Changes.Points.First(Snapshot.Changes.IsLinked).Point!.Value;
 
@@ -21,6 +27,7 @@ internal sealed record HistorySpan(
     /// <returns>The newest first. They leave out the points behind a missing file.</returns>
     public static IEnumerable<HistorySpan> AllOf(ISnapshotStore store, IEnumerable<StoredSnapshot> snapshots)
     {
+        var catalog = new SnapshotCatalog(store);
         var chains = snapshots.Select(snapshot => (Snapshot: snapshot, Points: LinkedPointsOf(snapshot)))
             .Where(chain => chain.Points.Count > 0).ToList();
         for (var until = DateTimeOffset.MaxValue; chains.Count > 0;)
@@ -31,27 +38,22 @@ internal sealed record HistorySpan(
             chains.RemoveAll(chain => chain.Points[0].Point >= until);
             var earlier = chains.SelectMany(chain => chain.Points).Select(file => file.Point).ToList();
             var start = snapshot.Manifest!.StartedAt;
-            var covered = earlier.Max() >= until ? EndIfComplete(store, Latest(), until) : null;
+            var end = chains.Count > 0 ? EndOf(Latest().Points, until) : null;
+            var covered = end?.Point >= until ? end.Point : null;
             yield return new(snapshot, last, covered, earlier.Where(time => time <= start).Max())
             {
                 IsSaveOverlapped = earlier.Max() > start,
+                EarlierCompleteUntil = end is null ? null : catalog.TimesOf(Latest().Snapshot, end)?.CompleteUntil,
             };
         }
 
-        (StoredSnapshot, List<ChangeFile> Points) Latest() => chains.MaxBy(chain => chain.Points[^1].Point);
+        (StoredSnapshot Snapshot, List<ChangeFile> Points) Latest() =>
+            chains.MaxBy(chain => chain.Points[^1].Point);
     }
 
     /// <returns>Null unless a file of its chain is missing.</returns>
     public string? HoleWarning(ISnapshotStore store) =>
         new ChainReader(store, Snapshot).HoleText is { } hole ? $"Some changes are left out: {hole}" : null;
-
-    /// <summary>A point's own time does not tell, since a delayed stream stores an old state.</summary>
-    private static DateTimeOffset? EndIfComplete(
-        ISnapshotStore store, (StoredSnapshot Snapshot, List<ChangeFile> Points) chain, DateTimeOffset until)
-    {
-        var end = EndOf(chain.Points, until);
-        return new SnapshotCatalog(store).TimesOf(chain.Snapshot, end)?.CompleteUntil >= until ? end.Point : null;
-    }
 
     private static ChangeFile EndOf(List<ChangeFile> points, DateTimeOffset until) =>
         points.Find(file => file.Point >= until) ?? points[^1];

@@ -52,7 +52,7 @@ internal sealed class KeyTimeline(ISnapshotStore store, HistorySpan span, string
     private IEnumerable<KeyState> FirstStates(PointInterval first, Change? reported)
     {
         // The earlier chain tells of the save, but may end before the writes that only the image has put here.
-        if (span.CoveredUntil is { } covered)
+        if (span.CoveredUntil is { } covered && (span.EarlierCompleteUntil >= span.First || reported is null))
         {
             var last = first.Changes.FindLastIndex(change => ReferenceEquals(change, reported));
             var isAhead = first.Image is not null && (reported is null || last >= 0);
@@ -61,7 +61,8 @@ internal sealed class KeyTimeline(ISnapshotStore store, HistorySpan span, string
 
         // The save ran beside the first changes, and may have seen any of them.
         // An earlier chain that ran beside it too may end with a later state, and the saved one has no version to tell.
-        var isTold = first.Changes.Exists(change => span.IsSaveOverlapped || KeyState.IsRepeat(change, Saved));
+        var isTold = span.EarlierCompleteUntil >= span.Snapshot.Manifest!.StartedAt
+            || first.Changes.Exists(change => span.IsSaveOverlapped || KeyState.IsRepeat(change, Saved));
         return StatesOf(isTold ? first.Changes : [Saved, .. first.Changes], first.UndoAt);
     }
 

@@ -183,6 +183,18 @@ public sealed class HistoryTests : ArchiveTest
     }
 
     [Fact]
+    public async Task A_saved_value_is_not_listed_as_a_return_from_a_change_that_only_the_earlier_chain_has_yet()
+    {
+        using var old = await Begin();
+        var before = Point(old);
+        using var next = await Begin();
+        Point(old, "a=1");
+        Point(next);
+
+        Assert.Equal([("1", before), ("0", null)], History("a"));
+    }
+
+    [Fact]
     public async Task An_image_of_a_deletion_that_the_stream_has_skipped_follows_the_puts_from_before_the_cut()
     {
         using var writer = await Begin();
