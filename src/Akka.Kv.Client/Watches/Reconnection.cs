@@ -23,7 +23,8 @@ internal sealed class Reconnection(Ring ring)
             var deadline = _isEstablished ? ring.NewDeadline() : _deadline;
             try
             {
-                return await Tracing.TraceAsync("watch", () => ring.SendAsync(request, read, deadline, cancellationToken))
+                return await Tracing.TraceAsync(
+                        "watch", () => ring.SendAsync(request, read, deadline, cancellationToken))
                     .ConfigureAwait(false);
             }
             catch (KvUnavailableException e) when (_isEstablished)
