@@ -3,7 +3,7 @@ using KvCommands.Bulk.Import;
 
 namespace KvCommands.Tests.Bulk;
 
-/// <summary>CSV that has a backslash before each quote, as Cassandra writes it. In these rows, ' stands for ".</summary>
+/// <summary>CSV with a backslash before each quote, as from Cassandra. In these rows, ' stands for ".</summary>
 public sealed class CsvQuotingTests
 {
     [Theory]

@@ -55,7 +55,8 @@ public sealed class InputTests
     [InlineData("key,value\na,é\nb,caf#\nc,é", "Line 3")]
     [InlineData("{'key':'a','value':'é'}\n{'key':'b#','value':''}\n{'key':'c','value':'é'}", "Line 2")]
     [InlineData(
-        "[{'key':'a','flags':0,'value':'w6k='},\n{'key':'#','flags':0,'value':''},{'key':'c','flags':0,'value':'w6k='}]",
+        "[{'key':'a','flags':0,'value':'w6k='},\n{'key':'#','flags':0,'value':''},"
+        + "{'key':'c','flags':0,'value':'w6k='}]",
         "Line 2, entry 2")]
     public void A_character_that_was_cut_in_half_changes_no_other_record(string text, string location)
     {
