@@ -80,15 +80,10 @@ internal sealed class RollbackDetector(
         }
     }
 
-    /// <summary>
-    /// Tells nothing of an incarnation that the ring has replaced. A node that is rolled back to it must learn of the
-    /// later one from the ring, and go beyond it. If it declared the loss by itself, it might take that same one again.
-    /// </summary>
     public FolderProgress? SeenOf(string node)
     {
-        var listed = ring().Find(node)?.Incarnation;
         lock (_lock)
-            return _history.Peers.GetValueOrDefault(node) is { } seen && !(listed > seen.Incarnation) ? seen : null;
+            return _history.Peers.GetValueOrDefault(node);
     }
 
     public void Hear(string node, FolderProgress? own, FolderProgress? seen)

@@ -81,16 +81,6 @@ public sealed class RollbackDetectorTests
     }
 
     [Fact]
-    public void A_peer_is_told_nothing_of_an_incarnation_that_the_ring_has_replaced()
-    {
-        _detector.Hear("b:1", new FolderProgress(5, 300, 1, 8), null);
-
-        _ring = _ring.With(_ring.Nodes[1].Renew(6));
-
-        Assert.Null(_detector.SeenOf("b:1"));
-    }
-
-    [Fact]
     public void A_later_report_of_the_same_run_replaces_the_first()
     {
         _detector.Hear("b:1", new FolderProgress(5, 300, 1, 8), null);
