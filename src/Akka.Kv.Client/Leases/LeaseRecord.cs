@@ -106,7 +106,8 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
 
     private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
 
-    private Deadline DeadlineAt(TimeSpan until, bool isUrgent) => new(until, PerAttempt) { IsUrgent = isUrgent };
+    private Deadline DeadlineAt(TimeSpan until, bool isUrgent) =>
+        new(until, PerAttempt) { IsUrgent = isUrgent, IsOfLease = true };
 
     private async Task<Grant?> WriteUntilSettledAsync(
         bool isRenewal, TimeSpan until, CancellationToken cancellationToken)

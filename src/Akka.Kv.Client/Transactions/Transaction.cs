@@ -41,6 +41,8 @@ internal sealed class Transaction(Ring ring, string quorum, List<KvOperation> op
         {
             if (failure is null)
                 return result;
+            if (await call.OutwaitAsync(failure).ConfigureAwait(false))
+                continue;
             if (failure.Kind == FailureKind.Unknown && _firstWrite is not null)
                 throw failure.AsUnknownOutcome();
             if (_statesTimeout && failure.Problem is { Name: "bad-parameter", Parameter: "timeout" })

@@ -116,6 +116,8 @@ internal sealed class Ring : IDisposable
                 break;
             if (failure is null)
                 return value;
+            if (await call.OutwaitAsync(failure).ConfigureAwait(false))
+                continue;
             if (failure.Kind == FailureKind.Refused)
                 throw failure.AsRefusal();
             if (failure.Kind == FailureKind.Unknown && request.Method != HttpMethod.Get)
@@ -201,6 +203,8 @@ internal readonly record struct Deadline(TimeSpan At, TimeSpan PerAttempt)
 
     /// <summary>The call queues as an ordinary one although it fails fast, so that it delays no read.</summary>
     public bool IsWrite { get; init; }
+
+    public bool IsOfLease { get; init; }
 
     public bool IsFastRead => FailsFast && !IsWrite;
 }

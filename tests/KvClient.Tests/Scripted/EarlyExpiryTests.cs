@@ -8,10 +8,22 @@ public sealed class EarlyExpiryTests
     private static readonly Reply Delayed = Reply.Problem(503, Problem, "not-applied", "Retry-After: 1\r\n");
 
     [Fact]
-    public async Task A_write_fails_at_once_as_one_that_may_be_repeated()
+    public async Task A_write_waits_until_the_key_counts_as_absent()
     {
         using var node = new ScriptedNode(Delayed, Reply.Created(1));
         using var kv = Clients.Of(node);
+
+        Assert.True((await kv.TryPutAsync("k", "v", KvCondition.Absent)).IsApplied);
+    }
+
+    [Fact]
+    public async Task A_write_without_the_time_to_wait_fails_as_one_that_may_be_repeated()
+    {
+        using var node = new ScriptedNode(Delayed, Reply.Created(1));
+        var options = Clients.OptionsFor(node);
+        options.Timeout = options.AttemptTimeout = TimeSpan.FromSeconds(1.9);
+        options.TimeProvider = new FakeTimeProvider();
+        using var kv = new KvClient(options);
 
         var error = await Assert.ThrowsAsync<KvUnavailableException>(
             () => kv.TryPutAsync("k", "v", KvCondition.Absent));

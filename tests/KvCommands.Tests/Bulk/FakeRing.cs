@@ -27,6 +27,9 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>Gets a put's key and value. 504 = outcome unknown; null = it is applied.</summary>
     public Func<string, string, int?> Fault { get; set; } = (_, _) => null;
 
+    /// <summary>That of every fault; null = one that is made from its status.</summary>
+    public string? ProblemName { get; set; }
+
     /// <summary>A get of this key is denied.</summary>
     public string? Unreadable { get; set; }
 
@@ -122,9 +125,9 @@ internal sealed class FakeRing : HttpMessageHandler
         return answer;
     }
 
-    private static object Problem(int status) => new
+    private object Problem(int status) => new
     {
-        type = $"urn:akka-kv:problem:fault-{status}",
+        type = $"urn:akka-kv:problem:{ProblemName ?? $"fault-{status}"}",
         detail = "as the test wishes",
         outcome = status == 504 ? "unknown" : null,
     };

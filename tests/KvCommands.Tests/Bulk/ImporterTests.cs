@@ -38,6 +38,17 @@ public sealed class ImporterTests : IDisposable
     }
 
     [Fact]
+    public async Task A_put_of_a_key_that_has_expired_early_is_repeated()
+    {
+        var refusals = 0;
+        (_ring.ProblemName, _ring.Fault) = ("expired-early", (key, _) => key == "a" && refusals++ < 3 ? 503 : null);
+
+        var tally = await Import(["a,1", "b,2"], time: _skipping);
+
+        Assert.Equal((2, 4), (tally.Written, refusals));
+    }
+
+    [Fact]
     public async Task A_put_with_an_unknown_outcome_is_repeated()
     {
         var faults = 2;

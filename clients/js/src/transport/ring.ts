@@ -66,7 +66,8 @@ export class Ring {
       const attempt = await call.attempt(request);
       if (!attempt) break;
       if (!(attempt.result instanceof KvError)) return attempt.result;
-      if (!(attempt.result instanceof SendAloneError)) rule.failed(attempt.result);
+      const isFailure = !(attempt.result instanceof SendAloneError) && !(await call.outwait(attempt.result));
+      if (isFailure) rule.failed(attempt.result);
       // Only a first attempt shares its request.
       if (request.operation) request = { ...request, operation: undefined };
     }

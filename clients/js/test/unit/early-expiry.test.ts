@@ -14,9 +14,16 @@ function delaying(tries: number): Reply {
   };
 }
 
-test('a write fails at once, as one that may be repeated', async () => {
+test('a write waits until the key counts as absent', async () => {
   const node = await fakeNode(delaying(1));
   using kv = new Kv({ urls: node.url });
+  await kv.put('a', 'b', { ifExists: false });
+  expect(node.requests).toHaveLength(2);
+});
+
+test('a write without the time to wait fails as one that may be repeated', async () => {
+  const node = await fakeNode(delaying(1));
+  using kv = new Kv({ urls: node.url, timeout: 1900, attemptTimeout: 1900 });
   const expected = { name: KvUnavailableError.name, code: 'expired-early', outcome: 'not-applied' };
   await expect(kv.put('a', 'b', { ifExists: false })).rejects.toMatchObject(expected);
   expect(node.requests).toHaveLength(1);

@@ -26,9 +26,16 @@ def delay(server, tries):
     return claims
 
 
-def test_a_write_fails_at_once_and_its_node_is_not_avoided(server):
+def test_a_write_waits_until_the_key_counts_as_absent(server):
     claims = delay(server, tries=1)
     with Kv(server.url) as kv:
+        kv.put("k", "v", if_exists=False)
+    assert len(claims) == 2
+
+
+def test_a_write_without_the_time_to_wait_fails_and_its_node_is_not_avoided(server):
+    claims = delay(server, tries=1)
+    with Kv(server.url, timeout=1.9, attempt_timeout=1.9) as kv:
         with pytest.raises(UnavailableError) as raised:
             kv.put("k", "v", if_exists=False)
         assert (raised.value.code, len(claims)) == ("expired-early", 1)

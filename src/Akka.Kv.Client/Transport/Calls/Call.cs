@@ -8,6 +8,8 @@ namespace Akka.Kv.Client.Transport.Calls;
 /// <param name="key">See <see cref="NodePool.Begin"/>.</param>
 internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, CancellationToken cancellationToken)
 {
+    private static readonly TimeSpan EarlyExpiryPause = TimeSpan.FromSeconds(1);
+
     private readonly Attempts _attempts = ring.Pool.Begin(key);
     private readonly bool _mayPause = !(deadline.FailsFast && ring.Pool.IsDown);
     private readonly CallDeadline _end = new(ring.Clock, deadline);
@@ -61,6 +63,17 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         // The ring is down for this key, however well it serves others. Fewer nodes could just be cut off.
         if (deadline.FailsFast && ++_missedQuorums > Math.Max(2, ring.Pool.Nodes.Count / 2))
             _end.EndNow();
+    }
+
+    /// <summary>Pauses if the key has expired early, which often lasts only a moment. No node is blamed.</summary>
+    /// <returns>Whether to try again. A lease does not: for it, the key is taken.</returns>
+    public async ValueTask<bool> OutwaitAsync(Failure failure)
+    {
+        // The next attempt needs time too, or the deadline would leave its outcome unknown.
+        if (failure.ProblemType != Failure.ExpiredEarly || deadline.IsOfLease || Left < 2 * EarlyExpiryPause)
+            return false;
+        await ring.PauseAsync(EarlyExpiryPause, cancellationToken).ConfigureAwait(false);
+        return true;
     }
 
     /// <summary>A live node that lacks a majority explains more than a later attempt that reached no node.</summary>

@@ -56,7 +56,7 @@ internal sealed record Failure(FailureKind Kind, string Text)
     }
 
     public KvException AsRefusal() => ProblemType == ExpiredEarly
-        ? AsUnavailable("Nothing was written.")
+        ? AsUnavailable("The write was not applied.")
         : new KvRefusedException(Text, Cause) { StatusCode = Status, ProblemType = ProblemType };
 
     public KvException AsUnavailable(string summary) =>

@@ -119,7 +119,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
             var results = await client.BatchAsync(open.Select(lines => Put(lines[Winner(lines)])));
             foreach (var (lines, result) in open.Zip(results))
                 Settle(lines, result);
-            var failure = results.FirstOrDefault(result => result.Outcome == KvOutcome.Failed && !IsTooLarge(result));
+            var failure = results.FirstOrDefault(IsFatal);
             unanswered++;
             if (results.Any(result => result.Outcome != KvOutcome.Unknown))
             {
@@ -130,13 +130,20 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
             // The first round may have spent all that time on refusals.
             if (failure is not null || (unanswered > 1 && time.GetElapsedTime(answeredAt) >= settings.Timeout))
                 throw _unknown.Values.FirstOrDefault() ?? failure!.Error!;
-            if (_unknown.Count == 0)
+            if (_unknown.Count == 0 && !results.Any(IsDelayed))
                 continue;
             Tally.Repeated += _unknown.Count;
             using var pause = new PeriodicTimer(Backoff.AfterFailures(unanswered + 2), time);
             await pause.WaitForNextTickAsync();
         }
     }
+
+    private static bool IsFatal(KvResult result) =>
+        result.Outcome == KvOutcome.Failed && !IsTooLarge(result) && !IsDelayed(result);
+
+    /// <summary>A jump of the clocks has expired the key's value. The ring takes the put within a minute.</summary>
+    private static bool IsDelayed(KvResult result) =>
+        result.Error is KvUnavailableException { ProblemType: "expired-early" };
 
     private static bool IsTooLarge(KvResult result) =>
         result.Error is KvRefusedException { StatusCode: HttpStatusCode.RequestEntityTooLarge };

@@ -8,7 +8,7 @@ from .extension import Extension
 from .node import Node
 from .queue import Queue
 from .request import Request
-from .retry import RetryRule, after_failures, is_transient
+from .retry import RetryRule, after_failures, is_early_expiry, is_transient
 from .ring import TIME_INQUIRY, Ring, stop_error
 from .runtime import Signal, Signals
 from .schedule import Schedule
@@ -19,6 +19,8 @@ T = TypeVar("T")
 # The share of the attempt timeout that a call gets while it fails fast, by default 250 ms.
 # Probes have the whole attempt timeout, and so find even a slow ring when it is back.
 _WHILE_DOWN = 0.05
+
+_EARLY_EXPIRY_PAUSE = 1.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +56,8 @@ async def send(ring: Ring, request: Request[T], options: Options = ORDINARY) -> 
         result = attempt[1]
         if not isinstance(result, KvError):
             return result
-        rule.failed(result)
+        if not await call.outwait(result):
+            rule.failed(result)
     raise rule.final_error(call.fails_fast)
 
 
@@ -125,6 +128,18 @@ class Call:
             self._reserve = min(self.last_duration * 2, self._ring.settings.attempt_timeout / 2)
         else:
             self._schedule.failed(node, error, now)
+
+    async def outwait(self, error: KvError) -> bool:
+        """Pauses if the key has expired early, which often lasts only a moment. Returns whether to try again.
+
+        A lock, which skips the queue, does not: for it, the key is taken.
+        """
+        now = monotonic()
+        # The next attempt needs time too, or the deadline would leave its outcome unknown.
+        if not is_early_expiry(error) or self._options.skips_queue or now + 2 * _EARLY_EXPIRY_PAUSE > self._deadline:
+            return False
+        await self._ring.runtime.wait(now + _EARLY_EXPIRY_PAUSE, *self._stops)
+        return True
 
     def renew_deadline(self) -> None:
         """For a call of which a part was served."""
