@@ -26,7 +26,7 @@ internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? r
     {
         try
         {
-            await WriteAsync().ConfigureAwait(false);
+            await RepeatAsync().ConfigureAwait(false);
             return _written;
         }
         catch (KvException e) when (_doubt is not null && e is not KvOutcomeUnknownException)
@@ -41,19 +41,6 @@ internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? r
         entry is null || entry.Value.AsSpan().SequenceEqual(CacheRecord.Placeholder)
             ? null
             : CacheRecord.Parse(entry.Value)?.SetId ?? entry.Version.Value;
-
-    private async Task WriteAsync()
-    {
-        try
-        {
-            await RepeatAsync().ConfigureAwait(false);
-        }
-        catch (KvUnavailableException e) when (e.ProblemType == "expired-early" && record is not null)
-        {
-            // For up to a minute the key takes no placeholder. This write is never repeated after an unknown outcome.
-            _written = await client.PutAsync(key, _bytes!, record.Lifetime.TtlAt(clock.Now)).ConfigureAwait(false);
-        }
-    }
 
     private async Task RepeatAsync()
     {
@@ -100,6 +87,11 @@ internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? r
                 .TryPutAsync(key, CacheRecord.Placeholder, KvCondition.Absent, PlaceholderTtl)
                 .ConfigureAwait(false);
             return result.IsApplied ? result.Version : null;
+        }
+        catch (KvUnavailableException e) when (e.ProblemType == "expired-early")
+        {
+            // The key does not count as absent for up to a minute. A late placeholder causes a miss, but no old value.
+            return await client.PutAsync(key, CacheRecord.Placeholder, PlaceholderTtl).ConfigureAwait(false);
         }
         catch (KvOutcomeUnknownException) when (++_unknownOutcomes <= MaxUnknownOutcomes)
         {
