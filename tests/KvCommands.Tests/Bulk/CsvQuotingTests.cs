@@ -47,6 +47,16 @@ public sealed class CsvQuotingTests
         }
     }
 
+    [Theory]
+    [InlineData(@"b,'C:\dir\' ")]
+    [InlineData(@"b,'C:\dir\', 'y'")]
+    public void A_row_that_is_broken_in_both_dialects_is_only_a_bad_line(string row)
+    {
+        using var input = Open(before: 1, row, isPipe: false);
+
+        Assert.Equal([true, false, true], input.Read(Assert.Fail).Select(item => item.Problem is null));
+    }
+
     [Fact]
     public void A_cell_that_the_start_of_a_pipe_cuts_in_half_is_not_taken_for_it()
     {

@@ -26,6 +26,7 @@ public sealed class ImportConsentTests
 
     [Theory]
     [InlineData("{'kvs':[{'key':'YQ==','value':'aGk=','lease':0}],'more':false}")]
+    [InlineData("{'kvs':[],'more':true} {'kvs':[{'key':'YQ==','value':'aGk='}]}")]
     [InlineData("{'entries':[{'key':'a',#,'value':'aGk='}]}")]
     [InlineData("{'key':'a',#,'text':'hi'}")]
     [InlineData("{'key':'a','value':'hi',#}")]

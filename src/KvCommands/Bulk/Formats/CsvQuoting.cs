@@ -20,7 +20,7 @@ internal sealed class CsvQuoting
     private readonly Regex _valid;
     private readonly Regex _spaced;
     private readonly Regex _escapedInBareCell;
-    private readonly Regex _escapedInQuotedCell;
+    private readonly Regex _validIfEscaped;
 
     public CsvQuoting(string delimiter)
     {
@@ -31,15 +31,16 @@ internal sealed class CsvQuoting
         _valid = new($@"{start}{cell}\z", RegexOptions.NonBacktracking);
         _spaced = new($"""{start} +["]""", RegexOptions.NonBacktracking);
         _escapedInBareCell = new($"""{start}({plain}\\")+{plain}([{delimiter}]|\z)""", RegexOptions.NonBacktracking);
-        _escapedInQuotedCell = new($"""{start}"[^"]*\\["]""", RegexOptions.NonBacktracking);
+        var escaped = $"""("([^"\\]|\\.)*"|([^"\\{delimiter}]|\\.)*)""";
+        _validIfEscaped = new($@"\A({escaped}[{delimiter}])*{escaped}(\z|\r|\n)", RegexOptions.NonBacktracking);
     }
 
     /// <summary>
-    /// Whether a backslash stands before every quote of a cell without quotes around it, or before the first quote
-    /// inside a quoted cell of a row that is otherwise broken. So JSON with an escaped quote passes, and so does "C:\".
+    /// Whether a backslash stands before every quote of a cell without quotes around it, or the row is valid only
+    /// if backslashes escape. So JSON with an escaped quote passes, and so does "C:\".
     /// </summary>
     public bool HasBackslashes(string raw) => raw.Contains(EscapedQuote, StringComparison.Ordinal)
-        && (_escapedInBareCell.IsMatch(raw) || (!_valid.IsMatch(raw) && _escapedInQuotedCell.IsMatch(raw)));
+        && (_escapedInBareCell.IsMatch(raw) || (!_valid.IsMatch(raw) && _validIfEscaped.IsMatch(raw)));
 
     public string? ProblemIn(string raw) =>
         !raw.Contains('"') || _valid.IsMatch(raw) ? null

@@ -11,10 +11,13 @@ internal static class EtcdInput
     /// <param name="lacksKeys">Told if the dump is incomplete.</param>
     public static IEnumerable<Item> Read(JsonStream json, Action<string> note, Action<string> lacksKeys)
     {
+        // Of several pages, only the last tells whether keys are missing.
+        var hasMore = false;
         while (json.Next().Type is var start and not JsonTokenType.None)
         {
             if (start != JsonTokenType.StartObject)
                 throw json.Error($"{Expected} Expected one JSON object.");
+            hasMore = false;
             while (json.Next().Name is { } name)
             {
                 if (name == "kvs")
@@ -30,10 +33,13 @@ internal static class EtcdInput
                 }
                 else if (json.Value().ValueKind == JsonValueKind.True && name == "more")
                 {
-                    lacksKeys("etcd had more keys than this input holds. To get all, run etcdctl without --limit.");
+                    hasMore = true;
                 }
             }
         }
+
+        if (hasMore)
+            lacksKeys("etcd had more keys than this input holds. To get all, run etcdctl without --limit.");
     }
 
     private static IEnumerable<Item> Entries(JsonStream json, Action<string> note)
