@@ -56,9 +56,7 @@ internal static class CopyCommand
     public static (string From, string To) PrefixesIn(ParseResult parsed, IReadOnlyList<string> arguments)
     {
         var from = Read(Prefix) ?? "";
-        var to = Read(ToPrefix);
-        Operands.CheckNew(to, ToPrefix.Name);
-        return (from, to ?? from);
+        return (from, Read(ToPrefix) ?? from);
 
         string? Read(Option<string> option)
         {

@@ -8,6 +8,9 @@ internal static class Operands
     /// <summary>The ring's limit, in bytes of UTF-8.</summary>
     public const int MaxKeySize = 1024;
 
+    /// <summary>The arguments that may have U+FFFD, unless their command finds that they would be stored.</summary>
+    private static readonly string[] MayBeStoredAlready = ["key", "--key", "--after", "value", "command"];
+
     public static Argument<string> Key() =>
         new("key") { Description = "the key; if it begins with '-', put -- before it, after all options" };
 
@@ -52,7 +55,7 @@ internal static class Operands
     }
 
     /// <param name="allowsDash">A lone "-" names a standard stream.</param>
-    /// <exception cref="CommandFailure">An argument is a mistyped option.</exception>
+    /// <exception cref="CommandFailure">An argument is a mistyped option, or was damaged on its way.</exception>
     public static void Check(ParseResult parsed, bool allowsDash = false)
     {
         // The parser takes an unknown option for an argument: `put k --if-absnt` would store that text.
@@ -67,7 +70,17 @@ internal static class Operands
                 $"'{stray.Value}' is not an option of {parsed.CommandResult.Command.Name}. "
                 + "If it is a key or a value, put -- before it, after all options.");
         }
+
+        // A damaged path would name another file, and a damaged prefix would make an empty backup.
+        foreach (var (name, tokens) in parsed.CommandResult.Children.Select(NameAndTokensOf))
+        {
+            foreach (var token in MayBeStoredAlready.Contains(name) ? [] : tokens)
+                CheckNew(token.Value, "An argument");
+        }
     }
+
+    private static (string Name, IReadOnlyList<Token> Tokens) NameAndTokensOf(SymbolResult given) =>
+        ((given as ArgumentResult)?.Argument.Name ?? (given as OptionResult)?.Option.Name ?? "", given.Tokens);
 
     private static bool LooksLikeOption(string text) =>
         text.StartsWith('-') && !decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out _);

@@ -73,7 +73,6 @@ internal static class LockCommand
         var ttl = parsed.GetValue(Ttl) ?? DefaultTtl;
         if (ttl < TimeSpan.FromSeconds(1))
             throw CommandFailure.Usage($"--ttl is {ttl.TotalMilliseconds}ms, but a lock needs at least 1s.");
-        Operands.CheckNew(name, "The lock's name");
         return new(Operands.CheckKey(name), words, ttl)
         {
             Wait = parsed.GetValue(NoWait) ? TimeSpan.Zero : parsed.GetValue(Wait) ?? Timeout.InfiniteTimeSpan,

@@ -9,7 +9,6 @@ public sealed class CopyOptionsTests
     [InlineData("--prefix a/", "a/", "a/")]
     [InlineData("--prefix a/ --to-prefix ''", "a/", "")]
     [InlineData("--prefix '' --to-prefix=-b/", "", "-b/")]
-    [InlineData("--prefix a\uFFFD/ --to-prefix b/", "a\uFFFD/", "b/")]
     public void The_new_prefix_is_the_old_one_unless_one_is_given(string line, string from, string to) =>
         Assert.Equal((from, to), CopyCommand.PrefixesIn(Parse(line), Words(line)));
 
@@ -33,15 +32,11 @@ public sealed class CopyOptionsTests
         Assert.Equal(2, failure.Code);
     }
 
-    [Fact]
-    public void A_new_prefix_that_was_damaged_on_its_way_is_refused()
-    {
-        const string Line = "--prefix a/ --to-prefix b\uFFFD/";
-
-        var failure = Assert.Throws<CommandFailure>(() => CopyCommand.PrefixesIn(Parse(Line), Words(Line)));
-
-        Assert.StartsWith("--to-prefix is not UTF-8", failure.Message);
-    }
+    [Theory]
+    [InlineData("--prefix a\uFFFD/ --to-prefix b/")]
+    [InlineData("--prefix a/ --to-prefix b\uFFFD/")]
+    public void A_prefix_that_was_damaged_on_its_way_is_refused(string line) =>
+        Assert.Contains("not UTF-8", Assert.Throws<CommandFailure>(() => Operands.Check(Parse(line))).Message);
 
     [Fact]
     public void The_other_ring_gets_nothing_of_the_sources_options()

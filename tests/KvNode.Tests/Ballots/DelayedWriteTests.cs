@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.Requests;
 using static KvNode.Tests.Ballots.BallotSamples;
 
