@@ -1,4 +1,3 @@
-using KvNode.Requests;
 using static KvNode.Tests.Ballots.BallotSamples;
 
 namespace KvNode.Tests.Ballots;
