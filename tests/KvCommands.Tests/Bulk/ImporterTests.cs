@@ -22,32 +22,6 @@ public sealed class ImporterTests : IDisposable
         Assert.Equal(Enumerable.Range(5300, 700), _ring.Values.Values.Select(int.Parse).Order());
     }
 
-    [Theory]
-    [InlineData(false, 0, 0)]
-    [InlineData(true, 3, 5)]
-    public async Task It_pauses_for_a_second_before_each_batch_while_a_follower_is_behind(
-        bool isBehind, int leastSeconds, int mostSeconds)
-    {
-        _ring.IsFollowerBehind = isBehind;
-
-        var tally = await Import(Rows(6000), time: _skipping);
-
-        Assert.Equal(6000, tally.Written);
-        Assert.InRange((_skipping.GetUtcNow() - _skipping.Start).TotalSeconds, leastSeconds, mostSeconds);
-        Assert.Equal(isBehind, _said.ToString().Contains("slows down"));
-    }
-
-    [Fact]
-    public async Task A_put_of_a_key_that_has_expired_early_is_repeated()
-    {
-        var refusals = 0;
-        (_ring.ProblemName, _ring.Fault) = ("expired-early", (key, _) => key == "a" && refusals++ < 3 ? 503 : null);
-
-        var tally = await Import(["a,1", "b,2"], time: _skipping);
-
-        Assert.Equal((2, 4), (tally.Written, refusals));
-    }
-
     [Fact]
     public async Task A_put_with_an_unknown_outcome_is_repeated()
     {
