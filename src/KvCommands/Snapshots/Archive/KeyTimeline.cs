@@ -56,7 +56,10 @@ internal sealed class KeyTimeline(ISnapshotStore store, HistorySpan span, string
         {
             var last = first.Changes.FindLastIndex(change => ReferenceEquals(change, reported));
             var isAhead = first.Image is not null && (reported is null || last >= 0);
-            return isAhead ? StatesOf(first.Changes[(last + 1)..], covered) : [];
+            // That chain corrects the oldest state's point if it has gone past it. The others need one that is sure.
+            return isAhead && first.Changes[(last + 1)..] is [var oldest, .. var newer]
+                ? StatesOf(newer, first.UndoAt).Append(new(oldest, covered))
+                : [];
         }
 
         // The save ran beside the first changes, and may have seen any of them.
