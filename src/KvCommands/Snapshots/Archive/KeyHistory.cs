@@ -42,11 +42,12 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
     {
         KvVersion? lowest = null;
         KeyState? last = null;
+        // Held back until a put tells whether it is in the overlap, which may take more than one span.
+        KeyState? deletion = null;
         foreach (var span in HistorySpan.AllOf(store, snapshots))
         {
             // A key's versions only rise, so all that is newer than such a put is in the overlap.
             var overlap = lowest;
-            KeyState? deletion = null;
             foreach (var state in Observe(span))
             {
                 var change = state.Change;
@@ -66,10 +67,10 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
                 (overlap, deletion, lowest) = (null, null, change.Version ?? lowest);
                 yield return last = state;
             }
-
-            if (deletion is not null)
-                yield return last = deletion;
         }
+
+        if (deletion is not null)
+            yield return deletion;
     }
 
     private IEnumerable<KeyState> Observe(HistorySpan span)

@@ -160,13 +160,30 @@ public sealed class HistoryTests : ArchiveTest
     public async Task A_change_is_listed_once_although_a_later_point_of_another_chain_lacks_it()
     {
         using var old = await Begin();
-        Point(old);
+        var before = Point(old);
         using var next = await Begin();
         Point(old, "a=1");
-        var lacking = Point(next);
+        Point(next);
         Point(next, "a=1");
 
-        Assert.Equal([("1", lacking), ("0", null)], History("a"));
+        Assert.Equal([("1", before), ("0", null)], History("a"));
+    }
+
+    [Fact]
+    public async Task A_put_is_listed_once_although_the_chain_between_two_others_has_only_its_deletion()
+    {
+        using var old = await Begin();
+        var before = Point(old);
+        using var middle = await Begin();
+        Point(middle);
+        Point(old, "a=1");
+        Point(middle, "-a");
+        using var next = await Begin();
+        var first = Point(next);
+        Point(middle);
+        Point(next, "a=1 -a");
+
+        Assert.Equal([("deleted", first), ("1", before), ("0", null)], History("a"));
     }
 
     [Fact]
