@@ -21,10 +21,11 @@ public sealed class CopyFailureTests : CopyTest
     [Fact]
     public async Task What_a_client_writes_meanwhile_stays_and_is_named_unless_it_is_the_same_value()
     {
+        // Batches run side by side, so only a key's own put is sure to come after the client's write.
         Target.Fault = (key, _) =>
         {
-            if (key == "a/0000")
-                (Target.Values["a/2498"], Target.Values["a/2499"]) = ("2498", "1");
+            if (key is "a/2498" or "a/2499")
+                Target.Values.TryAdd(key, key == "a/2498" ? "2498" : "1");
             return null;
         };
 

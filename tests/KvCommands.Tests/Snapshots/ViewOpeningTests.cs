@@ -19,7 +19,7 @@ public sealed class ViewOpeningTests : SnapshotTest
 
         var saved = await Save();
 
-        Assert.Equal(["check", "open", "page 0", "page 0", "page 0", "page 0", "check", "open"], calls);
+        Assert.Equal(["keys", "check", "open", "page 0", "page 0", "page 0", "page 0", "check", "open"], calls);
         Assert.True(saved.Manifest.WholeTransactions);
         Assert.Equal("", Said.ToString());
     }
