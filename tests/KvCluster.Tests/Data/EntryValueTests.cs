@@ -78,6 +78,21 @@ public sealed class EntryValueTests(SharedRing ring) : IDisposable
     }
 
     [Fact]
+    public async Task A_stored_key_with_the_replacement_character_can_be_read_and_deleted_but_not_created()
+    {
+        const string Key = "damaged/\uFFFD";
+        using var client = new RawClient(ring.Cluster[0].Url);
+        Assert.True((await client.Put(Key, "stored")).IsSuccess);
+
+        Assert.Contains("stored", await _kv.Succeed("get", Key));
+        await _kv.Succeed("delete", Key);
+
+        Assert.Contains("U+FFFD", (await _kv.Run("put", Key, "v")).With(2));
+        Assert.Contains("U+FFFD", (await _kv.Run("put", "damaged/value", Key)).With(2));
+        Assert.Equal(404, (int?)(await client.Get(Key)).Status);
+    }
+
+    [Fact]
     public async Task A_dead_node_among_the_urls_is_passed_over()
     {
         _kv.Variables["KV_URL"] = $"http://127.0.0.1:{FreePorts.Next()},{ring.Cluster[0].Url}";

@@ -68,21 +68,6 @@ public sealed class ExitCodeTests : IDisposable
     }
 
     [Fact]
-    public async Task A_stored_key_with_the_replacement_character_can_be_read_and_deleted_but_not_created()
-    {
-        const string Key = "damaged/\uFFFD";
-        using var client = new RawClient(new Uri(_kv.Variables["KV_URL"]));
-        Assert.True((await client.Put(Key, "stored")).IsSuccess);
-
-        Assert.Contains("stored", await _kv.Succeed("get", Key));
-        await _kv.Succeed("delete", Key);
-
-        Assert.Contains("U+FFFD", (await _kv.Run("put", Key, "v")).With(2));
-        Assert.Contains("U+FFFD", (await _kv.Run("put", "damaged/value", Key)).With(2));
-        Assert.Equal(404, (int?)(await client.Get(Key)).Status);
-    }
-
-    [Fact]
     public async Task A_write_without_an_answer_has_an_unknown_outcome()
     {
         await using var server = new ScriptedServer("");
