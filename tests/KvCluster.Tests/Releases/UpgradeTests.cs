@@ -20,11 +20,10 @@ public sealed partial class UpgradeTests : IDisposable
     public async Task A_ring_that_has_had_only_plain_requests_is_upgraded_and_rolled_back_under_load()
     {
         await using var load = await _upgrade.StartUnderLoad(Released);
-        var identity = await AllHaveLevel(1);
+        var identity = await AllHaveLevel(3);
         using RawClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
 
         await _upgrade.Restart(load, 0, KvNodeBinary.Path);
-        await AllHaveLevel(3);
         await using var counter = new CounterLoad([first, last], clients: 2);
         await RestartEach(load, KvNodeBinary.Path, [1, 2], () => counter.WaitForProgress(5));
         await RestartEach(load, Released.Node, [0, 1, 2], () => counter.WaitForProgress(5));
@@ -104,7 +103,7 @@ public sealed partial class UpgradeTests : IDisposable
     public async Task An_emptied_member_that_names_no_peer_never_goes_on_as_a_ring_of_one(string commit, bool rejoins)
     {
         await using var load = await _upgrade.StartUnderLoad(new ReleasedBuild(commit));
-        var identity = await AllHaveLevel(1);
+        var identity = await AllHaveLevel(commit == ReleasedBuild.Latest ? 3 : 1);
         await load.Stop();
         var node = _cluster[0];
         await node.Stop();
@@ -138,7 +137,7 @@ public sealed partial class UpgradeTests : IDisposable
             () => first.Transact(new { op = "put", key = "first", text = "v" }), answer => answer.IsSuccess,
             "the first transaction is served", Eventually.Patience);
         await bank.Open(first);
-        var identity = await AllHaveLevel(4);
+        var identity = await AllHaveLevel(5);
         await using var transfers = new BankLoad(bank, [first, last], clients: 2, auditors: 1);
 
         await steps((build, nodes) => RestartEach(
