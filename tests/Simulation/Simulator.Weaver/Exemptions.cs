@@ -12,6 +12,7 @@ internal sealed class Exemptions
         ["Akka.Actor.HashedWheelTimerScheduler"] = "the simulator has a scheduler of its own",
         ["Akka.IO.TlsCertificateSource"] = "connections are simulated below TLS",
         ["Akka.Pattern.CircuitBreaker::WithSyncCircuitBreaker"] = "journals use the other form, which does not block",
+        ["Akka.Util.Internal.TaskExtensions::GetCancellation"] = "asked of tasks that are cancelled",
         ["Akka.Util.Result::FromTask"] = "asked of tasks that are done",
         ["Akka.Util.ThreadLocalRandom::"] = "who uses it is given the simulator's",
     };
