@@ -45,6 +45,10 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
 
     public bool IsFull => _records >= MaxRecords || _size >= MaxSize;
 
+    /// <summary>A jump of the clocks has expired the key's value. The ring takes the put within a minute.</summary>
+    public static bool IsDelayed(KvResult result) =>
+        result.Error is KvUnavailableException { ProblemType: "expired-early" };
+
     public void Add(Item item)
     {
         _records++;
@@ -140,10 +144,6 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
 
     private static bool IsFatal(KvResult result) =>
         result.Outcome == KvOutcome.Failed && !IsTooLarge(result) && !IsDelayed(result);
-
-    /// <summary>A jump of the clocks has expired the key's value. The ring takes the put within a minute.</summary>
-    private static bool IsDelayed(KvResult result) =>
-        result.Error is KvUnavailableException { ProblemType: "expired-early" };
 
     private static bool IsTooLarge(KvResult result) =>
         result.Error is KvRefusedException { StatusCode: HttpStatusCode.RequestEntityTooLarge };

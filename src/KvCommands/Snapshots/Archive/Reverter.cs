@@ -1,4 +1,5 @@
 using Akka.Kv.Client.Views;
+using KvCommands.Bulk.Import;
 
 namespace KvCommands.Snapshots.Archive;
 
@@ -13,6 +14,8 @@ internal sealed class Reverter(
 {
     private const int MaxSteps = 1024;
     private const int MaxSize = 4 << 20;
+
+    private static readonly TimeSpan PauseForEarlyExpiry = TimeSpan.FromSeconds(1);
 
     private readonly RingTime _ringTime = new(client, time);
     private readonly Dictionary<RevertAction, long> _counts = [];
@@ -115,14 +118,34 @@ internal sealed class Reverter(
             return;
         }
 
+        var delayed = await ApplyAsync(steps);
+        if (delayed.Count > 0)
+        {
+            progress.Note(
+                $"Waiting up to 60 s for {Progress.Entries(delayed.Count)} that a jump of the clocks has expired.");
+        }
+
+        for (; delayed.Count > 0; delayed = await ApplyAsync(delayed))
+        {
+            using var pause = new PeriodicTimer(PauseForEarlyExpiry, time);
+            await pause.WaitForNextTickAsync();
+        }
+    }
+
+    /// <returns>The steps whose keys do not count as absent yet.</returns>
+    private async Task<List<RevertStep>> ApplyAsync(List<RevertStep> steps)
+    {
         var results = await WriteAsync([.. steps.Where(step => step.Action != RevertAction.Leave)]);
         print([.. steps.Select(step => Settle(step, results.GetValueOrDefault(step.Key))).OfType<string>()]);
-        var failed = results.Values.Where(result => result.Error is not null).ToList();
+        var failed = results.Values
+            .Where(result => result.Error is not null && !ImportBatch.IsDelayed(result)).ToList();
         if ((failed.Find(result => result.Outcome == KvOutcome.Unknown) ?? failed.FirstOrDefault()) is { } first)
         {
             progress.Note($"{Progress.Entries(failed.Count)} failed, such as {Cells.Quote(first.Key)}.");
             throw first.Error!;
         }
+
+        return steps.FindAll(step => results.TryGetValue(step.Key, out var result) && ImportBatch.IsDelayed(result));
     }
 
     private async Task<Dictionary<string, KvResult>> WriteAsync(List<RevertStep> steps)

@@ -164,6 +164,20 @@ public sealed class RevertTests : ArchiveTest
     }
 
     [Fact]
+    public async Task A_key_that_has_expired_early_is_created_once_it_counts_as_absent()
+    {
+        var at = await Archive("k/1=1 k/2=2");
+        var tries = 0;
+        (Target.ProblemName, Target.Fault) = ("expired-early", (key, _) => key == "k/1" && tries++ < 3 ? 503 : null);
+
+        var reverter = await Revert(at, time: SkippingClock.ForPeriodicTimers());
+
+        Assert.Equal(("k/1=1 k/2=2", 4, 0), (TargetText(), tries, reverter.Left));
+        Assert.Equal(["create\tk/2", "create\tk/1"], _printed);
+        Assert.Contains("Waiting up to 60 s for 1 entry", Said.ToString());
+    }
+
+    [Fact]
     public async Task More_differences_than_fit_a_batch_are_all_reverted()
     {
         var at = await Archive(string.Join(' ', Enumerable.Range(0, 1500).Select(i => $"k/{2 * i:D4}=v")));
@@ -228,11 +242,12 @@ public sealed class RevertTests : ArchiveTest
             Target.Values[entry[0]] = entry[1];
     }
 
-    private async Task<Reverter> Revert(DateTimeOffset at, bool isDryRun = false, bool isTerminal = false)
+    private async Task<Reverter> Revert(
+        DateTimeOffset at, bool isDryRun = false, bool isTerminal = false, TimeProvider? time = null)
     {
         using var client = TargetViews.Connect();
         using var saved = RevertCommand.Find(Store, "k/", at, id: null, Target.Identity, Said.WriteLine);
-        var reverter = new Reverter(client, isDryRun, _printed.AddRange, new(Said, isTerminal, Time), Time);
+        var reverter = new Reverter(client, isDryRun, _printed.AddRange, new(Said, isTerminal, Time), time ?? Time);
         await reverter.RunAsync(saved, "k/");
         return reverter;
     }
