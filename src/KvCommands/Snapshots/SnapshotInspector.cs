@@ -70,7 +70,7 @@ internal sealed class SnapshotInspector(ISnapshotStore store)
         {
             // Without its changes, it would pass for a snapshot that is old, or has no point.
             RequireReachable(e);
-            return found with { Manifest = null, Problem = found.Problem ?? e.Message };
+            return found with { Manifest = null, Problem = found.Problem ?? e.Message, HasUnknownPoints = true };
         }
     }
 

@@ -13,6 +13,9 @@ internal sealed class WatchedStore(FolderStore folder, TimeProvider time) : ISna
     /// <summary>Gets the folder and the name of each file that was written.</summary>
     public Action<string, string> After { get; init; } = (_, _) => { };
 
+    /// <summary>A listing of this folder fails.</summary>
+    public string? Unlistable { get; init; }
+
     public string Name => folder.Name;
 
     public long Used => Directory.Exists(Name) ? Folders().SelectMany(Files).Sum(file => file.Size) : 0;
@@ -23,7 +26,8 @@ internal sealed class WatchedStore(FolderStore folder, TimeProvider time) : ISna
 
     public IReadOnlyList<string> Folders() => folder.Folders();
 
-    public IReadOnlyList<StoredFile> Files(string id) => folder.Files(id);
+    public IReadOnlyList<StoredFile> Files(string id) =>
+        id == Unlistable ? throw new IOException("Refused.") : folder.Files(id);
 
     public FileContent? Read(string id, string file, long limit)
     {

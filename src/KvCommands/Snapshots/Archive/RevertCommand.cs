@@ -28,14 +28,17 @@ internal static class RevertCommand
     {
         var source = SnapshotText.Source(store.Name, id);
         var catalog = new SnapshotCatalog(store);
-        var covering = SnapshotChoice.Covering(catalog.Candidates(id), prefix, source, warn);
+        var all = catalog.Candidates(id);
+        var covering = SnapshotChoice.Covering(all, prefix, source, warn);
         var usable = covering.Where(snapshot => id is not null || snapshot.Manifest!.Ring == ring).ToList();
         var atTime = covering.FindAll(snapshot => PointChoice.Covers(snapshot, time));
         // Only another ring has that time, as after a restore. This ring's nearest point would be the wrong advice.
         if (atTime is [.., var other] && !atTime.Exists(usable.Contains))
             throw OfOtherRing(other, $"The points at {Cells.Time(time)}", $"add --id {other.Id}");
+        // If one of these has the point, the revert must fail rather than take an earlier point of another snapshot.
+        var unreadable = all.Where(snapshot => snapshot.Status == SnapshotStatus.Unreadable);
         return usable.Count > 0
-            ? SavedState.Open(store, catalog.PointAt(usable, time, source))
+            ? SavedState.Open(store, catalog.PointAt([.. usable, .. unreadable], time, source))
             : throw OfOtherRing(
                 covering[^1], $"The points in {store.Name}",
                 "choose a snapshot with --id; 'akka-kv snapshot list' shows them");

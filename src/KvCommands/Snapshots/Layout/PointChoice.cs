@@ -8,7 +8,8 @@ internal static class PointChoice
 
     /// <returns>The point with exactly that time, or else the <see cref="Newest"/> before it.</returns>
     /// <exception cref="CommandFailure">
-    /// The time lies outside the first and last point of every snapshot, or it may be meant by another clock.
+    /// The time lies outside the first and last point of every snapshot, it may be meant by another clock, or a
+    /// snapshot that cannot be listed may have a better point.
     /// </exception>
     public static (StoredSnapshot Snapshot, ChangeFile Point) At(
         IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset time, string store, TimesOf timesOf)
@@ -20,6 +21,8 @@ internal static class PointChoice
             .Where(snapshot => Covers(snapshot, time))
             .Select(snapshot => (Snapshot: snapshot, Point: snapshot.Changes.Points.Last(file => file.Point <= time)))
             .ToList();
+        if (!candidates.Exists(candidate => candidate.Point.Point == time))
+            RequireAllKnown(snapshots, time);
         if (candidates.Count == 0)
             throw new CommandFailure(ExitCode.Failure, WhyNone(snapshots, followed, time, store));
         var last = candidates.MaxBy(candidate => candidate.Point.Point);
@@ -55,6 +58,19 @@ internal static class PointChoice
         }
 
         return newest;
+    }
+
+    /// <exception cref="CommandFailure">A snapshot that began no later than the time cannot be listed.</exception>
+    public static void RequireAllKnown(IEnumerable<StoredSnapshot> snapshots, DateTimeOffset time)
+    {
+        var unknown = snapshots.LastOrDefault(one => one.HasUnknownPoints && SnapshotNames.StartOf(one.Id) <= time);
+        if (unknown is not null)
+        {
+            throw new CommandFailure(
+                ExitCode.Failure,
+                $"The points of {unknown.Id} cannot be listed, and may include the one you want: {unknown.Problem} "
+                + "Try again, or choose another snapshot with --id; 'akka-kv snapshot list' shows them.");
+        }
     }
 
     /// <summary>Says what to use instead of a point whose snapshot has a bad part.</summary>

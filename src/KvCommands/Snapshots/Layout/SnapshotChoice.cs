@@ -8,6 +8,7 @@ internal static class SnapshotChoice
     public static StoredSnapshot Newest(IReadOnlyList<StoredSnapshot> snapshots, string store)
     {
         RequireOneSeries(snapshots, store);
+        PointChoice.RequireAllKnown(snapshots, DateTimeOffset.MaxValue);
         var finished = snapshots.Where(snapshot => snapshot.Status != SnapshotStatus.Unfinished);
         return finished.MaxBy(Recency, StringComparer.Ordinal) ?? throw new CommandFailure(
             ExitCode.Failure,

@@ -8,6 +8,9 @@ internal sealed record StoredSnapshot(
 {
     public ChangeChain Changes { get; init; } = ChangeChain.None;
 
+    /// <summary>Its <see cref="Changes"/> could not be listed, so it may have any point since its start.</summary>
+    public bool HasUnknownPoints { get; init; }
+
     /// <summary>Those of the last linked point. Only a listing for the user reads them.</summary>
     public PointTimes? Times { get; init; }
 

@@ -17,8 +17,8 @@ internal sealed class ChoiceCheck(Ledger ledger, StoreLink store, DateTimeOffset
     {
         var chosen = Chosen = ledger.All.First(backup => backup.Name == name);
 
-        // A command skips a snapshot that it cannot read, with a warning.
-        var better = _offered.Where(rival => ledger.IsIntact(rival) && !store.HasFailed)
+        // Only a file that could be read shows that an earlier point is the more complete.
+        var better = _offered.Where(rival => ledger.IsIntact(rival) && (rival.Point > chosen.Point || !store.HasFailed))
             .FirstOrDefault(rival => rival.Point == at || rival.CompleteUntil > chosen.CompleteUntil);
         trace.Check(Promises.Choice, chosen switch
         {

@@ -32,6 +32,40 @@ public sealed class LostSnapshotTests : ArchiveTest
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    public async Task No_other_point_stands_in_for_that_of_a_snapshot_which_cannot_be_read(bool isListable)
+    {
+        using var old = await Begin();
+        var before = Point(old);
+        using var next = await Begin();
+        var wanted = Point(next, "a=1");
+        var overlap = Point(old, "a=1 a=2");
+        Point(next, "a=2 a=3");
+        var store = isListable
+            ? Refusing($"read {next.Id}/{SnapshotNames.Manifest}")
+            : new WatchedStore(Store, Time) { Unlistable = SnapshotNames.ChangesOf(next.Id) };
+
+        CommandFailure[] failures =
+        [
+            await Assert.ThrowsAsync<CommandFailure>(() => Restore(store: store)),
+            await Assert.ThrowsAsync<CommandFailure>(() => Restore(store: store, at: wanted)),
+            Assert.Throws<CommandFailure>(() => RevertTo(wanted)),
+        ];
+
+        Assert.All(failures, failure => Assert.Matches("Refused.*--id", failure.Message));
+        Assert.Equal((old.Id, old.Id), (RevertTo(before.AddMilliseconds(1)), RevertTo(overlap)));
+        await Restore(id: old.Id, store: store);
+        Assert.Equal("a=2 b=0 c=0", TargetText());
+
+        string RevertTo(DateTimeOffset time)
+        {
+            using var saved = RevertCommand.Find(store, "a", time, id: null, Source.Identity, Said.WriteLine);
+            return saved.SnapshotId;
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
     public async Task Points_without_their_manifest_are_not_denied(bool hasOthers)
     {
         using var lost = await Begin();
