@@ -38,7 +38,7 @@ internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
         }
 
         foreach (var snapshot in plan.Surplus)
-            Try(snapshot, () => Remove(snapshot, _catalog.Delete, "prune", "Pruned"));
+            Try(snapshot, () => PruneUnlessContinued(snapshot));
         if (_failures > 0)
             throw new CommandFailure(ExitCode.Failure, $"Snapshots that could not be removed: {_failures:N0}.");
     }
@@ -51,6 +51,17 @@ internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
     }
 
     public void Delete(StoredSnapshot snapshot) => Remove(snapshot, _catalog.Discard, "delete", "Deleted");
+
+    /// <summary>Checking a plan can take hours, in which a second follower may have become the only one.</summary>
+    private void PruneUnlessContinued(StoredSnapshot snapshot)
+    {
+        if (snapshot.Manifest is { Followed: true }
+            && new ChangeChain(store.Files(SnapshotNames.ChangesOf(snapshot.Id))).Points
+                .ExceptBy(snapshot.Changes.Points.Select(point => point.Name), point => point.Name).Any())
+            note($"Keeping {snapshot.Id} despite the limits: a follower has just added a point to it.");
+        else
+            Remove(snapshot, _catalog.Delete, "prune", "Pruned");
+    }
 
     private void Remove(StoredSnapshot snapshot, Func<string, Removal> remove, string verb, string pastTense)
     {

@@ -43,6 +43,20 @@ public sealed class TwoFollowersTests : ArchiveTest
         Assert.Equal("a=late b=0 c=0", StateAt());
     }
 
+    [Fact]
+    public async Task Pruning_keeps_a_point_that_was_added_after_its_plan()
+    {
+        using var live = await Begin();
+        Point(live);
+        using var stopped = await Begin();
+        Point(stopped);
+
+        KeepOne(meanwhile: () => Point(live, "a=late"));
+
+        Assert.Equal("a=late b=0 c=0", StateAt());
+        Assert.Contains("has just added a point", Said.ToString());
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -57,7 +71,7 @@ public sealed class TwoFollowersTests : ArchiveTest
         Point(next);
         File.WriteAllText(PathOf(next.Id, damaged), "rot");
 
-        Assert.Equal(next.Id, Assert.Throws<DamagedSuccessor>(KeepOne).Id);
+        Assert.Equal(next.Id, Assert.Throws<DamagedSuccessor>(() => KeepOne()).Id);
         Assert.Equal([old.Id, next.Id], Ids);
     }
 
@@ -67,11 +81,12 @@ public sealed class TwoFollowersTests : ArchiveTest
         return writer.EndPoint(writer.BeginPoint(), completeUntil, Time.GetUtcNow());
     }
 
-    private void KeepOne()
+    private void KeepOne(Action? meanwhile = null)
     {
         var snapshots = Catalog.List();
         var plan = new SnapshotRetention(Keep: 1, KeepFor: null).ForEachSeries(snapshots, Time.GetUtcNow());
         var confirmed = new Succession(Store, Progress).Confirm(snapshots, plan);
+        meanwhile?.Invoke();
         new SnapshotPruner(Store, Said.WriteLine).Prune(snapshots, confirmed);
     }
 }
