@@ -37,11 +37,19 @@ internal static class SnapshotListCommand
 
     /// <exception cref="CommandFailure">No unbroken chain is that recent.</exception>
     public static void RequireRecent(
-        IEnumerable<StoredSnapshot> snapshots, TimeSpan maxLag, DateTimeOffset now, string store)
+        IReadOnlyList<StoredSnapshot> snapshots, TimeSpan maxLag, DateTimeOffset now, string store)
     {
         var lag = snapshots.Min(snapshot => snapshot.LagAt(now));
         if (lag <= maxLag)
             return;
+        if (lag is null && snapshots.Any(snapshot => snapshot is { IsUsable: true, Times: not null }))
+        {
+            throw new CommandFailure(
+                ExitCode.Degraded,
+                $"The newest intact point in {store} is dated in the future, so its age is unknown. Check the clocks "
+                + "of this machine, the nodes, the follower and the store.");
+        }
+
         var finding = lag is { } behind
             ? $"The newest intact point in {store} lacks the writes of the last {behind.TotalSeconds:N0} s, and "
                 + $"--max-lag allows {maxLag.TotalSeconds:0.###} s."

@@ -19,10 +19,13 @@ internal sealed record PointTimes(ChangeFile File, DateTimeOffset CompleteUntil,
     public TimeSpan Lead => File.Point!.Value - ByClocks;
 
     /// <summary>The age of the newest writes that the point is sure to hold.</summary>
-    public TimeSpan LagAt(DateTimeOffset now)
+    /// <returns>Null if all three clocks date the point in the future, which tells nothing of its age.</returns>
+    public TimeSpan? LagAt(DateTimeOffset now)
     {
         var lag = now - new[] { CompleteUntil, StoredAt is null ? CompleteUntil : ByClocks }.Min();
-        // A point from the future shows that the follower's clock was ahead as well, as by the site's time server.
-        return lag < -NotableLead ? now - File.WrittenAt : lag;
+        // A point from the future shows that a second clock was ahead as well, as by the site's time server.
+        if (lag < -NotableLead)
+            lag = now - new[] { StoredAt ?? File.WrittenAt, File.WrittenAt }.Min();
+        return lag < -NotableLead ? null : lag;
     }
 }

@@ -58,6 +58,20 @@ public sealed class StoreClockTests : ArchiveTest
         Assert.Equal(2 * Minute, Lag);
     }
 
+    [Fact]
+    public async Task The_probe_fails_if_the_stores_clock_was_ahead_too()
+    {
+        FollowerLead = StoreLead = TimeSpan.FromDays(60);
+        using var writer = await Begin();
+        var ringTime = Time.GetUtcNow() + FollowerLead;
+        writer.EndPoint(writer.BeginPoint(), ringTime, ringTime);
+
+        var failure = Assert.Throws<CommandFailure>(() => SnapshotListCommand.RequireRecent(
+            SnapshotListCommand.Describe(Store), Minute, Time.GetUtcNow(), Store.Name));
+
+        Assert.Contains("dated in the future", failure.Message);
+    }
+
     [Theory]
     [InlineData(-3)]
     [InlineData(0)]
