@@ -61,3 +61,14 @@ def test_the_cache_adds_nothing_and_raises_no_error(server, begin):
     server.next("POST").answer(200, {"results": [{"key": "k", "status": 503, "problem": refusal}]})
     assert call.result(PATIENCE) is False
     cache.disconnect()
+
+
+def test_get_or_set_returns_its_default_after_one_try(server, begin):
+    cache = KvCache(server.url, {})
+    call = begin(cache.get_or_set, "k", 1)
+    server.next().refuse(404, "not-found")
+    refusal = problem(503, "expired-early", outcome="not-applied")
+    server.next("POST").answer(200, {"results": [{"key": "k", "status": 503, "problem": refusal}]})
+    server.next().refuse(404, "not-found")
+    assert call.result(PATIENCE) == 1
+    cache.disconnect()
