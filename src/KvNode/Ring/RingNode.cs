@@ -58,6 +58,10 @@ public sealed record RingNode(int Ordinal, string Address, RingStatus Status, lo
     /// Dates the new incarnation by the clock. One that is behind still adds its milliseconds: a node that starts twice
     /// on one copy of its folder would otherwise take the same incarnation twice, and its peers would miss a loss.
     /// </summary>
+    /// <remarks>
+    /// Two such starts still agree once in 1,000. A wider range would date the incarnation in the future, where it
+    /// hides a later folder from <see cref="RingLineage.IsSuperseded"/>.
+    /// </remarks>
     /// <param name="now">In Unix milliseconds.</param>
     internal RingNode RenewAt(long now) => Renew(now > Incarnation ? now : Incarnation + 1 + (now % 1000));
 
