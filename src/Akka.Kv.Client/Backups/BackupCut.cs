@@ -53,7 +53,7 @@ internal sealed class BackupCut(Ring ring, string prefix, WireCut cut, Node node
         }
     }
 
-    /// <summary>A node of an earlier release ignores <c>images</c>, and its page must not pass for them.</summary>
+    /// <summary>A page of ordinary entries must not pass for images, which would make a wrong backup.</summary>
     private static BackupEvent.Change[] ImagesIn(WirePage page) =>
     [
         .. (page.Absent ?? throw new InvalidDataException("It is too old to list images"))

@@ -30,7 +30,7 @@ public sealed record Leaves(IReadOnlyList<ulong> Hashes) : TreeReply
 {
     /// <summary>
     /// Sixteen hashes for each of <see cref="ReadLeaves.Parts"/>; <see cref="Hashes"/> then says nothing. It is empty
-    /// if no parts were named, or if the node's release does not know them.
+    /// if no parts were named.
     /// </summary>
     internal IReadOnlyList<ulong> Sixteenths { get; init; } = [];
 }

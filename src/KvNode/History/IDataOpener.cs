@@ -8,7 +8,7 @@ namespace KvNode.History;
 internal interface IDataOpener
 {
     /// <summary>Migrates the data if release 1.0.0 wrote it (format 2), and opens the entry table.</summary>
-    /// <exception cref="IOException">The data is unusable, or a peer still runs that release.</exception>
+    /// <exception cref="IOException">The data is unusable.</exception>
     Task<IEntryTable> OpenTableAsync(RingState ring);
 
     /// <summary>Replays the journal into the table, and takes over the table's disposal.</summary>

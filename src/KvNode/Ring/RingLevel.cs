@@ -1,9 +1,9 @@
 namespace KvNode.Ring;
 
 /// <summary>
-/// The number in the ring's text that says what its nodes may store. It only rises. This release stays only at
-/// <see cref="Initial"/>, <see cref="Zones"/> and <see cref="Vetoes"/>, but the last one saves and gossips the others
-/// too: see <see cref="RingState.Raised"/>.
+/// The number in the ring's text that says what its nodes may store. It only rises. A ring stays only at
+/// <see cref="Initial"/>, <see cref="Zones"/> and <see cref="Vetoes"/>. The others occur in older data folders, and
+/// <see cref="RingState.Raised"/> lifts them.
 /// </summary>
 internal enum RingLevel
 {

@@ -45,7 +45,7 @@ internal sealed class NodePool(
             return new(order, first);
 
         Router.LookUpIfDue();
-        // A node whose share is unknown keeps its turn, or the first upgraded node could get all requests.
+        // A node whose share is unknown keeps its turn, or the first node to tell its share could get all requests.
         if (order[first] is { Share: null, Health: NodeHealth.Good })
             return new(order, first);
         return new(

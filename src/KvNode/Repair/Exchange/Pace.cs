@@ -38,8 +38,8 @@ internal sealed class Pace(RepairSettings settings)
     public int BatchSize => settings.FixedBatchSize ?? Between(settings.BatchSize, MaxBatchSize);
 
     /// <summary>Call it at steady intervals.</summary>
-    /// <param name="tallies">Of the nodes that have answered since the last call; null for a node whose release counts
-    /// no slow requests.</param>
+    /// <param name="tallies">Of the nodes that have answered since the last call; null for a node that measures no
+    /// latencies.</param>
     /// <param name="up">The nodes that must all answer before the effort rises. Over slow links, their answers are
     /// spread over several calls.</param>
     public void Adapt(IReadOnlyList<(RingMember Node, RequestTally? Tally)> tallies, IEnumerable<RingMember> up)
