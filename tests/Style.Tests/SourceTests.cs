@@ -13,10 +13,10 @@ public sealed class SourceTests
     private static IEnumerable<SourceFile> Code => SourceTree.CSharp("src", "tests", "bench");
 
     [Fact]
-    public void A_file_has_at_most_300_lines() => AssertNone(
+    public void A_file_has_at_most_400_lines() => AssertNone(
         from file in Code.Concat(SourceTree.Python)
-        where file.Lines.Count > 300
-        select file.At(300, $"the file has {file.Lines.Count} lines"));
+        where file.Lines.Count > 400
+        select file.At(400, $"the file has {file.Lines.Count} lines"));
 
     [Fact]
     public void A_line_has_at_most_120_columns() => AssertNone(

@@ -46,10 +46,10 @@ internal sealed class Ballot(int number, BallotQuorum quorum, HashRing ring, IBa
     /// Leaves hints only if a majority has accepted the entry. A replica counts an entry from a hint as shown, so hints
     /// could otherwise make a failed attempt look applied.
     /// </summary>
-    public void LeaveHints(IBallotPlan plan)
+    public void LeaveHints()
     {
         if (_sent is not null && quorum.IsAccepted)
-            plan.Hint(_sent, ring.Owners(_sent.Key.Partition, quorum.Acceptors.Owners.From), quorum.Missed);
+            host.Hint(_sent, ring.Owners(_sent.Key.Partition, quorum.Acceptors.Owners.From), quorum.Missed);
     }
 
     private void AskAll(int round, ReplicaRequest request)

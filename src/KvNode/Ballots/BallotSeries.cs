@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using KvNode.Requests;
 
 namespace KvNode.Ballots;
@@ -6,9 +7,9 @@ namespace KvNode.Ballots;
 /// The ballots of one request. Each passes its <see cref="Attempt"/> on to the next. So the write applies at most once,
 /// and the client is never told "not applied" while the write may still take effect.
 /// </summary>
-internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotHost host)
+internal sealed class BallotSeries(IBallotHost host, IWriteClock clock)
 {
-    private SentEntry _attempt = plan.Inherited;
+    private SentEntry _attempt = host.Inherited;
     private int _conflicts;
     private TimeSpan? _began;
 
@@ -38,44 +39,50 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     /// of its timeout, but at least <c>kv.conditions.patience</c>.
     /// </summary>
     public TimeSpan Patience => TimeSpan.FromTicks(Math.Max(
-        plan.Settings.Patience.Ticks, Math.Min((host.Now - _began!.Value).Ticks, plan.Request.Timeout.Ticks / 4)));
+        host.Settings.Patience.Ticks, Math.Min((host.Now - _began!.Value).Ticks, host.Request.Timeout.Ticks / 4)));
 
     /// <summary>Begins the next ballot.</summary>
-    /// <returns>The client's answer if no ballot can be held; else null.</returns>
-    public ClientReply? Prepare()
+    /// <param name="failure">The client's answer if no ballot can be held.</param>
+    public bool TryPrepare([NotNullWhen(false)] out ClientReply? failure)
     {
-        var ring = plan.Ring;
-        var key = plan.Request.Key;
-        var acceptors = Acceptors.Of(ring, key.Partition, plan.Replication, plan.IsClosing);
+        failure = null;
+        var ring = host.Ring;
+        var acceptors = Acceptors.Of(ring, host.Request.Key.Partition, host.Replication, host.IsClosing);
         // Unless a majority is up, a ballot would only leave promises that nobody can close.
-        if (!acceptors.IsMajority(position => plan.WhyDown(acceptors.Nodes[position]) is null))
-            return Failure(string.Join("; ", acceptors.Nodes.Select(plan.WhyDown).OfType<string>()));
-        if (!clock.TryNext(out var version))
-            return Refusal(clock.Hindrance);
-        if (!plan.Request.MayHave(version))
-            return Refusal("the write's window ended while another write of the key held it up");
-        if (clock.IsTooLateFor(plan.Request))
-            return Refusal(IWriteClock.TooLate);
+        if (!acceptors.IsMajority(position => host.WhyDown(acceptors.Nodes[position]) is null))
+            failure = Failure(string.Join("; ", acceptors.Nodes.Select(host.WhyDown).OfType<string>()));
+        else if (!clock.TryNext(out var version))
+            failure = Refusal(clock.Hindrance);
+        else if (!host.Request.MayHave(version))
+            failure = Refusal("the write's window ended while another write of the key held it up");
+        else if (clock.IsTooLateFor(host.Request))
+            failure = Refusal(IWriteClock.TooLate);
+        else
+            Prepare(ring, acceptors, version);
+        return failure is null;
+    }
 
-        var isTraceable = _attempt.Ring is { } sentIn && plan.Replication.HasSameReplicas(ring, sentIn);
+    private void Prepare(HashRing ring, Acceptors acceptors, Version version)
+    {
+        var key = host.Request.Key;
+        var isTraceable = _attempt.Ring is { } sentIn && host.Replication.HasSameReplicas(ring, sentIn);
         var attempt = new Attempt(_attempt.Tag, isTraceable);
-        var quorum = new BallotQuorum(key, acceptors, version, plan.Request.Condition, attempt)
+        var quorum = new BallotQuorum(key, acceptors, version, host.Request.Condition, attempt)
         {
             PreparedAt = clock.ExpiryTime,
             MayWrite = IsTimely,
-            DelayFor = basis => EarlyExpiry.Refusal(plan.Request.Condition, basis, clock),
-            UsesBasis = plan.Request is AddEntity,
-            Amendment = (plan.Request as AmendEntity)?.Change,
+            DelayFor = basis => EarlyExpiry.Refusal(host.Request.Condition, basis, clock),
+            UsesBasis = host.Request is AddEntity,
+            Amendment = (host.Request as AmendEntity)?.Change,
         };
         Last = new Ballot((Last?.Number ?? 0) + 1, quorum, ring, host);
         _began ??= host.Now;
         // In a backlog the leader has waited longest, and has little time left. So its ballot gets the latest deadline
         // of the queued increments; otherwise no ballot might ever finish.
         if (Leader is not null && !HasAttempt)
-            host.ExtendDeadline(plan.Queues.LastDeadline(Leader));
-        plan.CountBallot();
+            host.ExtendDeadline(host.Queues.LastDeadline(Leader));
+        host.CountBallot();
         Last.Prepare(key);
-        return null;
     }
 
     /// <inheritdoc cref="Ballot.TryCount"/>
@@ -84,14 +91,14 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         if (Last is not { Quorum.IsAccepted: var wasAccepted } || !Last.TryCount(answer))
             return false;
         if (!wasAccepted && Last.Quorum.IsAccepted)
-            plan.WriteTime = host.Now - Last.AskedAt;
+            host.WriteTime = host.Now - Last.AskedAt;
         return true;
     }
 
     public BallotStep Next()
     {
         // First, since the doubt may end just after a wrong time was read.
-        _wasInDoubt = clock.MustWait(plan.Request);
+        _wasInDoubt = clock.MustWait(host.Request);
         // By its own time, a node that was paused could add to a counter that has expired, and keep that expiry.
         var step = Last!.Quorum.Next(clock.LatestTime);
         if (step is BallotStep.Write or BallotStep.Continue or BallotStep.Blocked)
@@ -105,8 +112,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         {
             // Estimate the write's duration by the shorter of two times, since either may be too long: the node's last
             // write may be long ago, and this prepare may have waited for another node's claim.
-            var expected = TimeSpan.FromTicks(Math.Min(plan.WriteTime.Ticks, (host.Now - Last.AskedAt).Ticks));
-            _group = new IncrementGroup(plan.Queues, Leader, Last.Quorum.Live, host.Now + expected);
+            var expected = TimeSpan.FromTicks(Math.Min(host.WriteTime.Ticks, (host.Now - Last.AskedAt).Ticks));
+            _group = new IncrementGroup(host.Queues, Leader, Last.Quorum.Live, host.Now + expected);
             step = _group.Put is null ? Last.Quorum.Decline() : step;
         }
 
@@ -118,7 +125,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     public void Write()
     {
         var quorum = Last!.Quorum;
-        var request = plan.Request is ExpireEntity change ? change.ToPut(quorum.Live!) : _group?.Put ?? plan.Request;
+        var request = host.Request is ExpireEntity change ? change.ToPut(quorum.Live!) : _group?.Put ?? host.Request;
         if (_group is not null)
             host.ExtendDeadline(_group.Until);
         var entry = KeptExpiry.Apply(request, clock.Stamp(request, quorum.Ballot), quorum.Live);
@@ -129,13 +136,13 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     /// <returns>The pause before the next ballot.</returns>
     public TimeSpan CountConflict()
     {
-        plan.CountConflict();
+        host.CountConflict();
         // Pause only after every second conflict. A refusal moves a slow clock past the rival's ballot, but the clock
         // would fall behind again during a pause.
         var earlier = _conflicts++;
         return earlier % 2 == 0
             ? TimeSpan.Zero
-            : BallotPause.After(Last!.Quorum.Ballot, earlier, plan.Settings.MaxPause);
+            : BallotPause.After(Last!.Quorum.Ballot, earlier, host.Settings.MaxPause);
     }
 
     /// <summary>Answers the group, if there is one, and returns the request's own answer.</summary>
@@ -145,7 +152,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
             return outcome;
         if (_group.Settle(outcome, arrivals) is { } own)
             return own;
-        var reason = $"too little of the timeout of {plan.Request.Timeout.TotalMilliseconds} ms was left for the write";
+        var reason = $"too little of the timeout of {host.Request.Timeout.TotalMilliseconds} ms was left for the write";
         return Failure(reason) with { OutcomeUnknown = false };
     }
 
@@ -157,11 +164,11 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     /// with an unknown outcome instead.
     /// </summary>
     public ClientReply Refusal(string reason) =>
-        HasAttempt ? Failure(reason) : new Unavailable(reason, plan.Replication.RetryAfter);
+        HasAttempt ? Failure(reason) : new Unavailable(reason, host.Replication.RetryAfter);
 
     public NotEnoughReplicas Failure(string reason)
     {
-        var (needed, from) = plan.Replication.QuorumOf(plan.Request, plan.Ring);
+        var (needed, from) = host.Replication.QuorumOf(host.Request, host.Ring);
         var acks = Math.Min(Last?.Quorum.Acks ?? 0, needed - 1);
         return new NotEnoughReplicas(needed, acks, from, OutcomeUnknown: HasAttempt, reason);
     }
@@ -169,19 +176,19 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     /// <summary>The answer at the request's own deadline. No group takes its increment after this.</summary>
     public NotEnoughReplicas Withdraw(ConditionalStage stage)
     {
-        var isUnknown = Leader is null ? HasAttempt : !plan.Queues.Withdraw(Leader);
+        var isUnknown = Leader is null ? HasAttempt : !host.Queues.Withdraw(Leader);
         return Failure(WhyLate(stage)) with { OutcomeUnknown = isUnknown };
     }
 
     /// <summary>Why the request has missed its deadline, for a person.</summary>
     public string WhyLate(ConditionalStage stage)
     {
-        var silence = Deadline.Explain(plan.Request.Timeout);
+        var silence = Deadline.Explain(host.Request.Timeout);
         return stage switch
         {
             _ when _conflicts > 0 => $"{silence}: conflicted with other writes to the key {_conflicts} times",
-            ConditionalStage.Pausing when clock.MustWait(plan.Request) => IWriteClock.Unchecked,
-            ConditionalStage.Voting when plan.IsContended =>
+            ConditionalStage.Pausing when clock.MustWait(host.Request) => IWriteClock.Unchecked,
+            ConditionalStage.Voting when host.IsContended =>
                 $"{silence}: waited for another node's write to the key. Send a busy key's writes to one node",
             ConditionalStage.Voting => Last!.Quorum.Explain(silence),
             ConditionalStage.Reading => $"{silence}: too few replicas have answered the read of the key",
@@ -191,7 +198,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     }
 
     /// <summary>The promises bring the peers' time, which a paused node may lack when it takes the version.</summary>
-    private bool IsTimely() => !_wasInDoubt && !clock.MustWait(plan.Request) && !clock.IsTooLateFor(plan.Request);
+    private bool IsTimely() => !_wasInDoubt && !clock.MustWait(host.Request) && !clock.IsTooLateFor(host.Request);
 }
 
 /// <summary>The request's entry, while a replica may hold it.</summary>

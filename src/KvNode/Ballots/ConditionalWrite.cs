@@ -7,13 +7,12 @@ namespace KvNode.Ballots;
 /// key's turn on this node, and holds a <see cref="BallotSeries"/> until one ballot has an outcome or time is up.
 /// <see cref="BallotQuorum"/> decides each step of a ballot.
 /// </summary>
-internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBallotHost host)
+internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
 {
     private const string Apart =
         "no peer has answered this node since it started, or it is still restamping provisional writes";
 
-    private readonly BallotSeries _ballots = new(plan, clock, host);
-    private readonly Opening _opening = new(plan, clock);
+    private readonly BallotSeries _ballots = new(host, clock);
     private Turn? _turn;
 
     /// <summary>
@@ -28,6 +27,9 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     /// <summary>Whether the present pause is for this node's copy.</summary>
     private bool _awaitsCopy;
 
+    /// <summary>Until then the request lets another node's ballot go first; null = it has met none yet.</summary>
+    private TimeSpan? _yieldsUntil;
+
     public ConditionalStage Stage { get; private set; }
 
     /// <summary>What this request, or one before it, has last found out about the key.</summary>
@@ -35,7 +37,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
 
     public void Start()
     {
-        if (plan.Ring.AllowsConditions)
+        if (host.Ring.AllowsConditions)
             OnLevelReached();
         else
             host.RaiseLevel();
@@ -47,7 +49,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             return;
         Stage = ConditionalStage.Queueing;
         _turn = host.EnterQueue();
-        _ballots.Leader = plan.Request is AddEntity ? _turn : null;
+        _ballots.Leader = host.Request is AddEntity ? _turn : null;
     }
 
     public void OnTurn(Observation? last)
@@ -85,9 +87,9 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         Observe(entry?.Tag, read.Acks, read.From, Counter.Read(entry));
         if (!_clientWaits)
             Stage = ConditionalStage.Done;
-        else if (Precheck.Refusal(plan.Request, read) is { } refusal)
+        else if (Precheck.Refusal(host.Request, read) is { } refusal)
             Answer(refusal);
-        else if (plan.TryCharge(entry))
+        else if (host.TryCharge(entry))
             Vote();
         else
             Refuse(MemoryLease.Refusal);
@@ -153,8 +155,8 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     {
         if (_ballots.Last is not { } last)
             return;
-        plan.Abandon(last.Quorum.Ballot);
-        last.LeaveHints(plan);
+        host.Abandon(last.Quorum.Ballot);
+        last.LeaveHints();
     }
 
     /// <param name="copy">What the wait for this node's copy has brought; null if there was no such wait.</param>
@@ -163,28 +165,30 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         _awaitsCopy = false;
         // A read may refuse only a request that has sent no entry and held no ballot. The request's own entry may have
         // made the condition false, and it takes another ballot to end the claims of its last one.
-        var isFirstTry = !plan.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
-        _arrivals = plan.Queues.Arrivals;
-        if (isFirstTry && Observation?.RefusalOf(_turn!.Number, plan.Request) is { } refusal)
+        var isFirstTry = !host.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
+        _arrivals = host.Queues.Arrivals;
+        if (isFirstTry && Observation?.RefusalOf(_turn!.Number, host.Request) is { } refusal)
             Answer(refusal);
         else if (clock.IsApart)
             Refuse(Apart);
-        else if (plan.IsClosing && _ballots.Last is { } last && plan.IsPromiseHandled(last.Quorum.Ballot))
+        else if (host.IsClosing && _ballots.Last is { } last && host.IsPromiseHandled(last.Quorum.Ballot))
             Fail("a later write closes the promise");
         // The doubt usually ends during the first prepare, and without a majority that fails at once.
-        else if (clock.MustWait(plan.Request) && _ballots.Last is not null)
+        else if (clock.MustWait(host.Request) && _ballots.Last is not null)
             Pause(IWriteClock.Recheck);
-        else if (!isFirstTry || plan.Request is AmendEntity || plan.Request.Key.IsHidden)
+        else if (!isFirstTry || host.Request is AmendEntity || host.Request.Key.IsHidden)
             Vote();
+        else if (Yields(host.Now))
+            Pause(BallotPause.Shortest);
         else
-            Open(_opening.Next(host.Now, copy));
+            Open(copy ?? host.FindCopy());
     }
 
     /// <summary>
     /// Reserves memory for the value in a promise, which an increment may not have read before. A request with an
     /// attempt goes on regardless, since it must find out the attempt's fate.
     /// </summary>
-    private bool FitsInMemory(Promised promise) => _ballots.HasAttempt || plan.TryCharge(promise.Entry);
+    private bool FitsInMemory(Promised promise) => _ballots.HasAttempt || host.TryCharge(promise.Entry);
 
     private void Pause(TimeSpan pause)
     {
@@ -192,35 +196,44 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         host.SetAlarm(pause);
     }
 
-    private void Open(OpeningStep step)
+    /// <summary>
+    /// Whether to wait for another node's ballot. That ballot will probably make the condition false, and a read can
+    /// then refuse this request.
+    /// </summary>
+    private bool Yields(TimeSpan now) => host.Request.Condition is not null && host.IsContended
+        && now < (_yieldsUntil ??= now + host.Settings.Patience);
+
+    /// <summary>Chooses by this node's copy whether a quorum read precedes the first ballot.</summary>
+    private void Open(LocalCopy copy)
     {
-        switch (step)
-        {
-            case OpeningStep.Yield:
-                Pause(BallotPause.Shortest);
-                break;
-            case OpeningStep.LoadCopy:
-                _awaitsCopy = true;
-                Pause(plan.Settings.Patience);
-                host.LoadCopy();
-                break;
-            case OpeningStep.OutOfMemory:
-                Refuse(MemoryLease.Refusal);
-                break;
-            case OpeningStep.Read:
-                Stage = ConditionalStage.Reading;
-                host.Read();
-                break;
-            default:
-                Vote();
-                break;
-        }
+        if (copy.IsOnDisk && host.Request.Condition is not null)
+            LoadCopy();
+        else if (!host.TryCharge(copy.Entry))
+            Refuse(MemoryLease.Refusal);
+        else if (Precheck.IsNeeded(host.Request, copy, clock.ExpiryTime))
+            Read();
+        else
+            Vote();
+    }
+
+    /// <summary>The copy usually spares the quorum read. If it is slow to come, that read is made after all.</summary>
+    private void LoadCopy()
+    {
+        _awaitsCopy = true;
+        Pause(host.Settings.Patience);
+        host.LoadCopy();
+    }
+
+    private void Read()
+    {
+        Stage = ConditionalStage.Reading;
+        host.Read();
     }
 
     private void Vote()
     {
         Stage = ConditionalStage.Voting;
-        if (_ballots.Prepare() is { } failure)
+        if (!_ballots.TryPrepare(out var failure))
             Answer(failure);
     }
 
@@ -236,7 +249,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
                 break;
             case BallotStep.Write:
                 host.ClearAlarm();
-                _arrivals = plan.Queues.Arrivals;
+                _arrivals = host.Queues.Arrivals;
                 _ballots.Write();
                 break;
             case BallotStep.Lift:

@@ -1,5 +1,6 @@
 using KvNode.Replica;
 using KvNode.Replica.Partitions;
+using KvNode.Requests;
 using KvNode.Runtime;
 
 namespace KvNode.Ballots;
@@ -145,7 +146,8 @@ internal sealed class PromiseCloser(BallotContext ballots, IActorRef replicas) :
             if (watched.Tries == 0)
                 ballots.Metrics.CountOverdue();
             watched.Due = Now + ballots.Settings.CloseAfter * (1 << Math.Min(watched.Tries++, MaxDoublings));
-            var coordinator = _coordinators.Spawn(BallotPlan.ToClose(key, _timeout, Self, ballots).ToProps());
+            var closing = RunningBallots.ToClose(key, _timeout, Self, ballots);
+            var coordinator = _coordinators.Spawn(SingleCoordinator.Props(closing));
             _running.Add(coordinator, (key, Now));
         }
     }

@@ -1,116 +1,117 @@
-using System.Diagnostics;
 using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Requests;
 
 namespace KvNode.Ballots;
 
-/// <summary>Carries the messages of a <see cref="ConditionalWrite"/>, alone or in a batch.</summary>
-internal sealed class RunningBallots : IRunningRequest, IBallotHost
+/// <summary>The host of a <see cref="ConditionalWrite"/>. Its ballots always use the ring's default quorum.</summary>
+internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, BallotContext ballots)
+    : RunningRequest(request with { Given = default(Quorum) }, replyTo, ballots.Replication), IBallotHost
 {
-    private readonly BallotPlan _plan;
-    private readonly ICoordinator _coordinator;
-    private readonly IActorRef _self;
-    private readonly Replication _replication;
-    private readonly ConditionalWrite _write;
-    private readonly ReplicaAsks _asks;
-    private readonly Alarm _alarm;
-    private readonly Activity? _span;
-    private readonly TimeSpan _clientUntil;
     private TimeSpan _until;
     private TimeSpan _timerDue;
     private Turn? _turn;
-    private ReplyGuard _reply;
 
     /// <summary>Ring time before the read, by which its entry's expiry is judged.</summary>
     private long _readAt;
 
-    public RunningBallots(BallotPlan plan, ICoordinator coordinator)
+    public override bool IsDone => Write.Stage == ConditionalStage.Done;
+
+    /// <summary>The plain write that the ballots have to finish; null = nothing was sent yet.</summary>
+    public UnfinishedWrite? Unfinished { get; init; }
+
+    public bool IsClosing { get; private init; }
+
+    public SentEntry Inherited => new(Unfinished?.Version ?? Version.None, ExpiresAt: null, Unfinished?.Ring);
+
+    public BallotSettings Settings => ballots.Settings;
+
+    ReplicationSettings IBallotHost.Replication => Replication.Settings;
+
+    public HashRing Ring => Replication.Ring;
+
+    public KeyQueues Queues => ballots.Queues;
+
+    public TimeSpan WriteTime
     {
-        _plan = plan;
-        _replication = plan.Ballots.Replication;
-        _coordinator = coordinator;
-        _self = coordinator.Self;
-        _asks = coordinator.Asks;
-        _write = new ConditionalWrite(plan, _replication.WriteClock, this);
-        _alarm = new Alarm(_replication.Time, _self);
-        _until = _clientUntil = plan.Unfinished?.Until ?? coordinator.Until;
-        _span = Spans.BeginUnder(plan.Request.Span, "kv.ballots", ActivityKind.Internal);
+        get => ballots.WriteTime;
+        set => ballots.WriteTime = value;
     }
 
-    public bool IsDone => _write.Stage == ConditionalStage.Done;
+    public bool IsContended => ballots.IsContended(Request.Key);
 
-    public TimeSpan Now => _coordinator.Now;
+    public bool IsAlarmSet => Alarm.IsSet;
 
-    bool IBallotHost.IsAlarmSet => _alarm.IsSet;
+    protected override string SpanName => "kv.ballots";
+
+    private ConditionalWrite Write => field ??= new ConditionalWrite(this, Replication.WriteClock);
+
+    private Alarm Alarm => field ??= new Alarm(Replication.Time, Self);
+
+    /// <summary>Is set at the start, since other requests' threads read it when they pass on the turn.</summary>
+    private IActorRef Self { get; set; } = ActorRefs.Nobody;
+
+    private TimeSpan ClientUntil => Unfinished?.Until ?? Coordinator.Until;
 
     private TimeSpan TimeLeft => _until - Now is var left && left > TimeSpan.Zero ? left : TimeSpan.Zero;
 
-    public void Start() => _write.Start();
-
-    public bool Receive(object message)
+    /// <summary>
+    /// The ballots that close a promise. Their request is a deletion whose condition never holds, so they only lift the
+    /// basis, and change no value.
+    /// </summary>
+    public static RunningBallots ToClose(Key key, TimeSpan timeout, IActorRef replyTo, BallotContext ballots)
     {
-        switch (message)
-        {
-            case LevelReached:
-                _write.OnLevelReached();
-                return true;
-            case YourTurn turn:
-                _write.OnTurn(turn.Last);
-                return true;
-            case YourReply served:
-                _write.OnReply(served.Reply);
-                return true;
-            case Stored { Entry: null or { Intent: null } } read:
-                _write.OnRead(read.SeenAt(_readAt));
-                return true;
-            case ClientReply failure:
-                _write.OnFailure(failure);
-                return true;
-            case AskArguments again:
-                _asks.AskByActor(again);
-                return true;
-            case ReplicaAnswer answer:
-                _write.OnAnswer(answer);
-                return true;
-            case ReplicaReply own:
-                _write.OnCopy(own is Held held ? new LocalCopy(held.Entry, IsInStep: true) : default);
-                return true;
-            case Alarm.Ringing ringing:
-                _alarm.Take(ringing)?.Invoke();
-                return true;
-            case Deadline:
-                _write.OnDeadline();
-                return true;
-            default:
-                return false;
-        }
+        var never = new DeleteEntity(key, default, timeout) { Condition = Condition.Match() };
+        return new RunningBallots(never, replyTo, ballots) { IsClosing = true };
     }
 
-    public void End()
+    public override void End()
     {
         LeaveQueue();
-        _asks.GiveUp();
-        _alarm.Clear();
-        _span?.Dispose();
-        _write.End();
+        base.End();
+        Alarm.Clear();
+        Write.End();
     }
 
-    void IBallotHost.RaiseLevel() => _asks.Spawn(LevelWait.Props(_plan.Ballots, RingLevel.Conditions, TimeLeft, _self));
+    public LocalCopy FindCopy() => ballots.FindCopy(Request.Key);
 
-    Turn? IBallotHost.EnterQueue()
+    public bool IsPromiseHandled(Version ballot) => ballots.Claims.Of(Request.Key) is { } claim
+        ? claim.Ballot > ballot || claim.IsEnding
+        : ballots.Promises.Of(Request.Key) is null;
+
+    public void Abandon(Version ballot) => ballots.Claims.Abandon(Request.Key, ballot);
+
+    public string? WhyDown(RingMember member) => ballots.WhyDown(member);
+
+    public bool TryCharge(Entry? stored) =>
+        stored is null || Request.Memory?.TryGrowTo((1L + Request.Quorum.From) * stored.Value.Length) != false;
+
+    public void Hint(Entry entry, PreferenceList owners, IEnumerable<int> missed)
+    {
+        WriteHints.ForMissed(Replication, entry, owners, missed, owners.Count);
+        WriteHints.ForNewOwners(Replication, entry, owners);
+    }
+
+    public void CountBallot() => ballots.Metrics.CountBallot();
+
+    public void CountConflict() => ballots.Metrics.CountConflict();
+
+    public void RaiseLevel() =>
+        Coordinator.Asks.Spawn(LevelWait.Props(ballots, RingLevel.Conditions, TimeLeft, Self));
+
+    public Turn? EnterQueue()
     {
         StartTimer();
-        if (_plan.IsClosing)
-            _self.Tell(new YourTurn(Last: null), _self);
+        if (IsClosing)
+            Self.Tell(new YourTurn(Last: null), Self);
         else
-            _turn = _plan.Queues.Enter(_plan.Request, _until, message => _self.Tell(message, _self));
+            _turn = Queues.Enter(Request, _until, message => Self.Tell(message, Self));
         return _turn;
     }
 
-    void IBallotHost.ExtendDeadline(TimeSpan until) => _until = until > _until ? until : _until;
+    public void ExtendDeadline(TimeSpan until) => _until = until > _until ? until : _until;
 
-    bool IBallotHost.TryAwaitLaterDeadline()
+    public bool TryAwaitLaterDeadline()
     {
         if (_until == _timerDue)
             return false;
@@ -118,56 +119,111 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
         return true;
     }
 
-    void IBallotHost.LoadCopy() =>
-        _replication.Peers.Self.Replicas.Tell(new ReadReplica(_plan.Request.Key) { Deadline = _until }, _self);
+    public void LoadCopy() =>
+        Replication.Peers.Self.Replicas.Tell(new ReadReplica(Request.Key) { Deadline = _until }, Self);
 
-    void IBallotHost.Read()
+    public void Read()
     {
-        _readAt = _replication.WriteClock.ExpiryTime;
-        _asks.Spawn(ReadCoordinator.Props(_plan.ToRead(_span), _self, _replication));
+        _readAt = Replication.WriteClock.ExpiryTime;
+        var get = new GetEntity(Request.Key, default, Request.Timeout)
+        {
+            Given = Request.Given,
+            Span = Span,
+            IsStep = true,
+        };
+        Coordinator.Asks.Spawn(SingleCoordinator.Props(new RunningRead(get, Self, Replication)));
     }
 
-    void IBallotHost.AskAll(Ballot ballot, int round, ReplicaRequest request)
+    public void AskAll(Ballot ballot, int round, ReplicaRequest request)
     {
-        request = request with { Ring = _replication.VersionOf(ballot.Ring), Deadline = _until };
+        request = request with { Ring = Replication.VersionOf(ballot.Ring), Deadline = _until };
         var acceptors = ballot.Quorum.Acceptors;
         // With a client, the answers count for the replicas' health.
-        var client = !_plan.IsClosing && _plan.Request.Quorum == acceptors.Owners ? _plan.Request : null;
+        var client = !IsClosing && Request.Quorum == acceptors.Owners ? Request : null;
         foreach (var (position, node) in acceptors.Nodes.Index())
         {
             var isFormerOwner = position >= acceptors.Owners.From;
             var message = isFormerOwner ? request with { Ring = ballot.Ring.Version } : request;
-            _asks.AskWithoutTransfer(new AskArguments(_replication.Peers[node], message, round, position)
+            Coordinator.Asks.AskWithoutTransfer(new AskArguments(Replication.Peers[node], message, round, position)
             {
                 Client = client,
                 IsOfFormerOwner = isFormerOwner,
                 Ring = ballot.Ring,
-                Replication = _replication,
-                Span = _span,
+                Replication = Replication,
+                Span = Span,
             });
         }
     }
 
-    void IBallotHost.SetAlarm(TimeSpan pause) => _alarm.Set(pause, _write.OnAlarm);
+    public void SetAlarm(TimeSpan pause) => Alarm.Set(pause, Write.OnAlarm);
 
-    void IBallotHost.ClearAlarm() => _alarm.Clear();
+    public void ClearAlarm() => Alarm.Clear();
 
-    void IBallotHost.Answer(ClientReply reply)
+    public void Answer(ClientReply reply)
     {
-        _reply.MarkAnswered();
-        if (_plan.IsClosing || _plan.Request.IsStep)
-            _plan.ReplyTo.Tell(reply, _self);
+        MarkAnswered();
+        if (IsClosing || Request.IsStep)
+            ReplyTo.Tell(reply, Self);
         else if (reply is Stored met)
-            _replication.Intents.Finish(_plan.Request, met, _clientUntil, _plan.TellClient);
+            Replication.Intents.Finish(Request, met, ClientUntil, TellClient);
         else
-            _plan.TellClient(reply);
+            TellClient(reply);
     }
 
     public void LeaveQueue()
     {
         if (_turn is not null)
-            _plan.Queues.Leave(_turn, _write.Observation);
+            Queues.Leave(_turn, Write.Observation);
     }
 
-    private void StartTimer() => _coordinator.Schedule(_timerDue = _until, Deadline.Passed);
+    protected override void Begin()
+    {
+        Self = Coordinator.Self;
+        _until = ClientUntil;
+        Write.Start();
+    }
+
+    protected override bool PassToCore(object message)
+    {
+        switch (message)
+        {
+            case LevelReached:
+                Write.OnLevelReached();
+                return true;
+            case YourTurn turn:
+                Write.OnTurn(turn.Last);
+                return true;
+            case YourReply served:
+                Write.OnReply(served.Reply);
+                return true;
+            case Stored { Entry: null or { Intent: null } } read:
+                Write.OnRead(read.SeenAt(_readAt));
+                return true;
+            case ClientReply failure:
+                Write.OnFailure(failure);
+                return true;
+            case ReplicaAnswer answer:
+                Write.OnAnswer(answer);
+                return true;
+            case ReplicaReply own:
+                Write.OnCopy(own is Held held ? new LocalCopy(held.Entry, IsInStep: true) : default);
+                return true;
+            case Alarm.Ringing ringing:
+                Alarm.Take(ringing)?.Invoke();
+                return true;
+            case Deadline:
+                Write.OnDeadline();
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    private void TellClient(ClientReply reply)
+    {
+        ballots.Metrics.CountReply(reply);
+        ReplyTo.Tell(reply, ActorRefs.NoSender);
+    }
+
+    private void StartTimer() => Coordinator.Schedule(_timerDue = _until, Deadline.Passed);
 }

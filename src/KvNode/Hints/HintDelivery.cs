@@ -212,7 +212,7 @@ internal sealed class HintDelivery(
     private void GiveUp()
     {
         foreach (var _ in _unanswered)
-            peer.Counters[BackgroundWork.Hints].AddFailure(AskOutcomes.NoAnswer);
+            peer.Counters[BackgroundWork.Hints].AddFailure(PendingAsk.NoAnswer);
         _failed.AddRange(_unanswered.Order().Select(i => _page.Hints[i]));
         Settle();
         End($"no answer within {Timeout.TotalMilliseconds} ms");

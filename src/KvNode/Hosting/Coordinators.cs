@@ -39,15 +39,13 @@ internal sealed class Coordinators : ICoordinators
         _parent ??= new RequestParent(front);
         replyTo = Recorded(request, replyTo);
         if (request is GetEntity get)
-            Spawn(request, ReadCoordinator.Props(get, replyTo, _replication));
+            Spawn(new RunningRead(get, replyTo, _replication));
         else if (request is TransactionRequest transaction)
             _transactions.Start(transaction, replyTo);
         else if (request is ViewRequest view)
             _transactions.Start(view, replyTo);
-        else if (!request.NeedsBallot)
-            Spawn(request, WriteCoordinator.Props(request, replyTo, _replication, _finishByBallot));
         else
-            Spawn(request, new BallotPlan(request, replyTo, _ballots).ToProps());
+            Spawn(PrepareWrite(request, replyTo));
     }
 
     public void Start(IActorContext front, IReadOnlyList<BatchedRequest> requests)
@@ -78,14 +76,14 @@ internal sealed class Coordinators : ICoordinators
         else if (requests.Count > 1)
         {
             requests = requests.ConvertAll(one => one with { ReplyTo = Recorded(one.Request, one.ReplyTo) });
-            var plan = new BatchPlan(requests, _replication, PrepareWrite);
+            var plan = new BatchPlan(requests, _replication, write => PrepareWrite(write.Request, write.ReplyTo));
             (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), held: plan);
         }
     }
 
-    private IRunningRequest PrepareWrite(BatchedRequest write, ICoordinator coordinator) => write.Request.NeedsBallot
-        ? new RunningBallots(new BallotPlan(write.Request, write.ReplyTo, _ballots), coordinator)
-        : new RunningWrite(new WritePlan(write.Request, write.ReplyTo, _replication, _finishByBallot), coordinator);
+    private RunningRequest PrepareWrite(ClientRequest write, IActorRef replyTo) => write.NeedsBallot
+        ? new RunningBallots(write, replyTo, _ballots)
+        : new RunningWrite(write, replyTo, _replication, _finishByBallot);
 
     private IActorRef Recorded(ClientRequest request, IActorRef replyTo)
     {
@@ -95,9 +93,9 @@ internal sealed class Coordinators : ICoordinators
             : replyTo;
     }
 
-    private void FinishByBallot(UnfinishedWrite write) => Spawn(
-        write.Request, new BallotPlan(write.Request, write.ReplyTo, _ballots) { Unfinished = write }.ToProps());
+    private void FinishByBallot(UnfinishedWrite write) =>
+        Spawn(new RunningBallots(write.Request, write.ReplyTo, _ballots) { Unfinished = write });
 
-    private void Spawn(ClientRequest request, Props coordinator) =>
-        _parent!.Spawn(coordinator, request.Memory?.Share());
+    private void Spawn(RunningRequest running) =>
+        _parent!.Spawn(SingleCoordinator.Props(running), running.Request.Memory?.Share());
 }

@@ -1,7 +1,7 @@
 namespace KvNode.Requests;
 
 /// <summary>
-/// What an <see cref="IRunningRequest"/> needs of the actor in which it runs, alone or in a batch. Times are by the
+/// What a <see cref="RunningRequest"/> needs of the actor in which it runs, alone or in a batch. Times are by the
 /// actor system's monotonic clock.
 /// </summary>
 internal interface ICoordinator

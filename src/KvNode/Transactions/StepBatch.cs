@@ -31,8 +31,7 @@ internal sealed class StepBatch(BallotContext ballots, ActorGroup actors, int ma
 
     private IActorRef Open()
     {
-        var plan = new BatchPlan(ballots.Replication, (write, coordinator) =>
-            new RunningBallots(new BallotPlan(write.Request, write.ReplyTo, ballots), coordinator));
+        var plan = new BatchPlan(ballots.Replication, step => new RunningBallots(step.Request, step.ReplyTo, ballots));
         return actors.Spawn(Props.CreateBy(plan), held: plan);
     }
 

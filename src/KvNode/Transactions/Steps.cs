@@ -73,9 +73,9 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
         var replyTo = Await(step, then);
         var coordinator = step switch
         {
-            GetEntity get => ReadCoordinator.Props(get, replyTo, _replication),
+            GetEntity get => SingleCoordinator.Props(new RunningRead(get, replyTo, _replication)),
             RangeEntities range => RangeCoordinator.Props(range, replyTo, _replication, ranges),
-            _ => new BallotPlan(step, replyTo, ballots).ToProps(),
+            _ => SingleCoordinator.Props(new RunningBallots(step, replyTo, ballots)),
         };
         actors.Spawn(coordinator, lease);
     }

@@ -8,8 +8,8 @@ public sealed class TreeSpecs
     /// <summary>Each serves one request or command, which has a deadline.</summary>
     private static readonly string[] OfRequests =
     [
-        "BallotCoordinator", "BatchCoordinator", "ClusterInquiry", "KeyTransfer", "KeyInquiry", "LevelWait", "NodeAsk",
-        "RangeCoordinator", "ReadCoordinator", "ReplicaAsk", "StreamPort", "VersionProbe", "WriteCoordinator",
+        "BatchCoordinator", "ClusterInquiry", "KeyTransfer", "KeyInquiry", "LevelWait", "NodeAsk",
+        "RangeCoordinator", "ReplicaAsk", "SingleCoordinator", "StreamPort", "VersionProbe",
         "LoadSampler", "ProcedureActor", "ViewPageStream",
     ];
 

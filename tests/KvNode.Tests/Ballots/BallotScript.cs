@@ -11,7 +11,7 @@ namespace KvNode.Tests.Ballots;
 /// <c>ab:ok</c> is the answer of the first two replicas to the latest request, and <c>C:ok</c> that of the third to the
 /// first request. The other events are listed in <see cref="Events"/>; <c>+2</c> queues an increment by 2.
 /// </summary>
-internal sealed class BallotScript : IBallotPlan, IBallotHost
+internal sealed class BallotScript : IBallotHost
 {
     private static readonly Dictionary<string, ReplicaReply> Replies = new()
     {
@@ -49,7 +49,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     private bool _lacksMemory;
     private bool _isCutOff;
 
-    public ConditionalWrite Write => field ??= new ConditionalWrite(this, _clock, this);
+    public ConditionalWrite Write => field ??= new ConditionalWrite(this, _clock);
 
     public ClientRequest Request { get; init; } =
         new PutEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline, new byte[1], null) { Condition = Condition.Absent };

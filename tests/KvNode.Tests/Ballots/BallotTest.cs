@@ -49,9 +49,8 @@ public abstract class BallotTest : ActorTest
     internal IActorRef Begin(ClientRequest request)
     {
         if (this is not IInBatch)
-            return Sys.ActorOf(new BallotPlan(request, Stage.Client.Ref, Ballots).ToProps());
-        var plan = new BatchPlan(Stage.Replication, (write, coordinator) =>
-            new RunningBallots(new BallotPlan(write.Request, write.ReplyTo, Ballots), coordinator));
+            return Sys.ActorOf(SingleCoordinator.Props(new RunningBallots(request, Stage.Client.Ref, Ballots)));
+        var plan = new BatchPlan(Stage.Replication, write => new RunningBallots(write.Request, write.ReplyTo, Ballots));
         plan.Add(new BatchedRequest(request, Stage.Client.Ref));
         plan.IsClosed = true;
         return Sys.ActorOf(Props.CreateBy(plan));

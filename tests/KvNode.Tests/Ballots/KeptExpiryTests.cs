@@ -1,5 +1,4 @@
 using KvMessages;
-using KvNode.Ballots;
 using static KvNode.Tests.Ballots.BallotSamples;
 
 namespace KvNode.Tests.Ballots;
@@ -57,7 +56,7 @@ public sealed class KeptExpiryTests : BallotTest
     private void Start(bool keeps = true)
     {
         var put = new PutEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline, "v"u8.ToArray(), Requested);
-        Sys.ActorOf(new BallotPlan(put with { KeepsExpiry = keeps }, Stage.Client.Ref, Ballots).ToProps());
+        Begin(put with { KeepsExpiry = keeps });
     }
 
     private void Promise(Entry held) => Answer<PrepareReplica>(Holds(held), Holds(held));

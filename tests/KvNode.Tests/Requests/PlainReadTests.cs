@@ -73,15 +73,34 @@ public sealed class PlainReadTests : ActorTest
 
     private PlainRead Start(Replication replication)
     {
-        var request = new GetEntity(Stage.Key, new Quorum(2, 3), TimeSpan.FromSeconds(2));
-        var plan = new ReadPlan(request, TestActor, replication, replication.Ring);
-        var read = new PlainRead(plan, _host, until: request.Timeout);
+        _host.Replication = replication;
+        var read = new PlainRead(_host, until: _host.Request.Timeout);
         read.Start();
         return read;
     }
 
     private sealed class Host : IReadHost
     {
+        public Replication Replication { get; set; } = null!;
+
+        public ClientRequest Request { get; } = new GetEntity(Stage.Key, new Quorum(2, 3), TimeSpan.FromSeconds(2));
+
+        public Quorum Quorum => Request.Quorum;
+
+        public ulong RingVersion => Replication.Ring.Version;
+
+        public ReplicationSettings Settings => Replication.Settings;
+
+        public ExtraAsks Extra => Replication.Extra;
+
+        public bool Insists => false;
+
+        public Version ExpectedHere => Version.None;
+
+        public long ExpiryTime => Replication.Clock.Expiry.Now;
+
+        public TimeSpan OwnMedian => TimeSpan.Zero;
+
         public TimeSpan Now { get; set; }
 
         public List<int> Asked { get; } = [];
@@ -90,6 +109,16 @@ public sealed class PlainReadTests : ActorTest
 
         /// <summary>That of the last request.</summary>
         public int Round { get; private set; }
+
+        public TimeSpan Percentile95Of(int replica) => TimeSpan.Zero;
+
+        public string NameOf(int replica) => Transcript.Letters([replica]);
+
+        public void Observe(Version seen) => Replication.Clock.TryObserve(seen);
+
+        public void Renew()
+        {
+        }
 
         public void Ask(int round, int replica, ReplicaRequest request)
         {

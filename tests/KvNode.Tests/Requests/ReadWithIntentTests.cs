@@ -65,7 +65,8 @@ public sealed class ReadWithIntentTests : ActorTest
         Assert.Same(held, _stage.Client.ExpectMsg<Stored>().Entry);
     }
 
-    private void Start(GetEntity get) => Sys.ActorOf(ReadCoordinator.Props(get, _stage.Client.Ref, _stage.Replication));
+    private void Start(GetEntity get) =>
+        Sys.ActorOf(SingleCoordinator.Props(new RunningRead(get, _stage.Client.Ref, _stage.Replication)));
 
     private void Hold(Entry entry, params string[] replicas)
     {

@@ -96,9 +96,8 @@ internal sealed class Stage
     public static void NoBallot(UnfinishedWrite write) =>
         throw new InvalidOperationException("the write needs a ballot, and the test has none");
 
-    public static Func<BatchedRequest, ICoordinator, IRunningRequest> PlainWrites(Replication replication) =>
-        (write, coordinator) =>
-            new RunningWrite(new WritePlan(write.Request, write.ReplyTo, replication, NoBallot), coordinator);
+    public static Func<BatchedRequest, RunningRequest> PlainWrites(Replication replication) =>
+        write => new RunningWrite(write.Request, write.ReplyTo, replication, NoBallot);
 
     public IActorRef Put(Quorum quorum, string value = "v", TimeSpan? timeout = null) =>
         Start(new PutEntity(Key, quorum, timeout ?? Deadline, System.Text.Encoding.UTF8.GetBytes(value), null));
@@ -114,8 +113,8 @@ internal sealed class Stage
         {
             _ when _kit is IInBatch =>
                 Props.CreateBy(new BatchPlan([new(request, Client.Ref)], Replication, PlainWrites(Replication))),
-            GetEntity get => ReadCoordinator.Props(get, Client.Ref, Replication),
-            _ => WriteCoordinator.Props(request, Client.Ref, Replication, NoBallot),
+            GetEntity get => SingleCoordinator.Props(new RunningRead(get, Client.Ref, Replication)),
+            _ => SingleCoordinator.Props(new RunningWrite(request, Client.Ref, Replication, NoBallot)),
         });
         _kit.Watch(coordinator);
         return coordinator;

@@ -8,7 +8,7 @@ namespace KvNode.Tests.Requests;
 /// Plays events to a <see cref="PlainWrite"/>. <c>b:ok</c> is the second replica's answer to the latest round, and
 /// <c>B:ok</c> its answer to the first.
 /// </summary>
-internal sealed class WriteScript : IWritePlan, IWriteHost
+internal sealed class WriteScript : IWriteHost
 {
     private static readonly Dictionary<string, ReplicaReply> Replies = new()
     {
@@ -55,7 +55,7 @@ internal sealed class WriteScript : IWritePlan, IWriteHost
     /// <returns>What the write has done, with its hints if it is done.</returns>
     public string Play(string events)
     {
-        var write = new PlainWrite(this, Clock, this);
+        var write = new PlainWrite(this, Clock);
         write.Start();
         foreach (var name in events.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {

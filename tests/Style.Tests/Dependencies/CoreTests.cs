@@ -31,7 +31,6 @@ public sealed class CoreTests
         "ProbeSchedule", "ProbeEcho", "CommitReports", "Rivalries", "RecentKeys", "ForwardRules", "Arrivals",
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead", "OwnLatency", "CommitSerials",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",
-        "Opening",
         "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention", "RecentRefusals",
         "SpaceSaving", "Ranking", "TopReport", "WindowSize", "TimeKeeper", "Holdover", "TimeFloor",
         "StepCheck",

@@ -43,6 +43,9 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     /// <summary>What the replica has replied to an earlier asker; null = the request is new.</summary>
     public OtherRing? TurnedAway { get; private init; }
 
+    /// <summary>Whether the replica is this node's. False without <see cref="Replication"/>.</summary>
+    public bool IsOwn => Peer == Replication?.Peers.Self;
+
     /// <summary>Whether a read waits for the answer.</summary>
     public bool IsOfRead => Request is ReadReplica or WriteReplica { IsWriteBack: true, MustHold: false };
 
@@ -68,36 +71,6 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     /// <summary>Position of the replica, as the coordinator counts.</summary>
     public int Replica { get; } = replica;
 
-    /// <summary>The span of this ask; null = the client's request is not traced.</summary>
-    public Activity? BeginSpan()
-    {
-        var span = Spans.BeginUnder(Span, "kv.ask", ActivityKind.Client);
-        span?.SetTag("server.address", Peer.Member.Address);
-        return span;
-    }
-
-    /// <param name="message">The <see cref="Request"/>, or the <see cref="Renewed"/> one.</param>
-    /// <returns>Null, or why it was not sent.</returns>
-    public NotAsked? Send(ReplicaRequest message, PendingRequest open, Activity? span)
-    {
-        var refusal = Register(open);
-        if (refusal is null)
-            (Server ?? Peer.Replicas).Tell(Traced(message, span), open.Asker);
-        return refusal;
-    }
-
-    /// <summary>Must precede the sending, so that the asker is told if the peer is lost in between.</summary>
-    /// <returns>Null, or why the request must not be sent.</returns>
-    public NotAsked? Register(PendingRequest open)
-    {
-        var isOpen = Peer.TryBegin(open, out var refusal)
-            || (Kind.Writes() && !open.IsPoll && IsNeeded() && Peer.TryBegin(open, out refusal, isNeeded: true));
-        return isOpen ? null : new NotAsked(refusal!);
-    }
-
-    public static ReplicaRequest Traced(ReplicaRequest message, Activity? span) =>
-        span is null ? message : message with { Trace = span.Id };
-
     /// <summary>The arguments with which a <see cref="ReplicaAsk"/> takes over after this reply.</summary>
     public AskArguments After(OtherRing reply) => new(Peer, Request, Round, Replica)
     {
@@ -113,7 +86,7 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     public ActorBase Produce() => new ReplicaAsk(this);
 
     /// <summary>Whether the key's other healthy replicas may be too few for a quorum.</summary>
-    private bool IsNeeded()
+    public bool IsNeeded()
     {
         if (Replication is not { Settings: var settings, Peers: var peers } || Ring is not { } ring)
             return false;

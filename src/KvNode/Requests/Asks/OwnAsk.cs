@@ -1,7 +1,3 @@
-using System.Diagnostics;
-using KvNode.Peers;
-using KvNode.Peers.Breaker;
-
 namespace KvNode.Requests;
 
 /// <summary>
@@ -10,55 +6,36 @@ namespace KvNode.Requests;
 /// </summary>
 internal sealed class OwnAsk : ReplyRef
 {
-    private readonly AskArguments _arguments;
     private readonly IActorRef _coordinator;
-    private readonly PendingRequest _open;
-    private readonly Activity? _span;
+    private readonly PendingAsk _ask;
 
     public OwnAsk(AskArguments arguments, IActorRef coordinator)
     {
-        _arguments = arguments;
         _coordinator = coordinator;
-        _open = new PendingRequest(this, arguments.IsOfRead) { Kind = arguments.Kind };
-        _span = arguments.BeginSpan();
+        _ask = new PendingAsk(arguments, this);
     }
 
     protected override IActorRef Owner => _coordinator;
 
     public void Begin()
     {
-        if (_arguments.Send(_arguments.Request, _open, _span) is { } refusal)
+        if (!_ask.TrySend(_ask.Arguments.Request, out var refusal))
             Finish(refusal);
     }
 
-    /// <summary>Nobody waits for the answer any more.</summary>
-    public void GiveUp()
-    {
-        _arguments.Peer.GivenUp(_open);
-        _span?.Dispose();
-    }
+    /// <inheritdoc cref="PendingAsk.GiveUp"/>
+    public void GiveUp(ITimeProvider clock) => _ask.GiveUp(clock);
 
     protected override void OnMessage(object message, IActorRef? sender)
     {
-        if (message is PeerLost lost)
-        {
-            Finish(new ReplicaFailed(lost.Reason));
-            return;
-        }
-
-        _arguments.Peer.Answered(_open, wasRead: message is Held, isCommit: message is Journaled or Promised);
-        if (message is OtherRing)
+        var reply = _ask.Take(message);
+        if (reply is OtherRing)
             // The coordinator retries through a ReplicaAsk, which has timers.
-            _coordinator.Tell(_arguments, this);
+            _coordinator.Tell(_ask.Arguments, this);
         else
-            Finish((ReplicaReply)message);
+            Finish(reply);
     }
 
-    private void Finish(ReplicaReply reply)
-    {
-        _span?.SetTag("kv.answer", reply.GetType().Name);
-        _span?.Dispose();
-        // Even a stopped actor keeps its last sender, and this one holds the value of a write.
-        _coordinator.Tell(new ReplicaAnswer(_arguments.Round, _arguments.Replica, reply), ActorRefs.NoSender);
-    }
+    /// <summary>Names no sender: even a stopped actor keeps its last one, and this holds a write's value.</summary>
+    private void Finish(ReplicaReply reply) => _coordinator.Tell(_ask.Finish(reply), ActorRefs.NoSender);
 }

@@ -1,6 +1,4 @@
-using System.Diagnostics;
 using KvNode.Peers;
-using KvNode.Peers.Breaker;
 
 namespace KvNode.Requests;
 
@@ -14,34 +12,22 @@ internal sealed class ReplicaAsk : UntypedActor
     /// <summary>Saving a ring takes two syncs. A longer pause would spend the time that the request has left.</summary>
     private const int MaxDoublings = 4;
 
-    private readonly AskArguments _arguments;
-    private readonly PendingRequest _open;
-    private readonly Activity? _span;
+    private readonly PendingAsk _ask;
     private int _retries;
     private ICancelable? _again;
 
-    internal ReplicaAsk(AskArguments arguments)
-    {
-        _arguments = arguments;
-        _open = new PendingRequest(Self, arguments.IsOfRead)
-        {
-            Kind = arguments.Kind,
-            Bytes = arguments.Bytes,
-            IsPoll = arguments.Request is ReadChanges,
-        };
-        _span = arguments.BeginSpan();
-    }
+    internal ReplicaAsk(AskArguments arguments) => _ask = new PendingAsk(arguments, Self);
 
-    private bool IsOverdue => _arguments.Request.Deadline <= Context.System.Scheduler.MonotonicClock;
+    private AskArguments Arguments => _ask.Arguments;
 
     public static Props Props(AskArguments arguments) => Akka.Actor.Props.CreateBy(arguments);
 
     protected override void PreStart()
     {
-        if (_arguments.TurnedAway is { } other)
+        if (Arguments.TurnedAway is { } other)
             OnOtherRing(other);
         else
-            Ask(_arguments.Request);
+            Ask(Arguments.Request);
     }
 
     protected override void OnReceive(object message)
@@ -52,23 +38,18 @@ internal sealed class ReplicaAsk : UntypedActor
             case OtherRing when _again is not null:
                 break;
             case OtherRing other:
-                _arguments.Peer.Answered(_open, wasRead: false);
+                _ask.Take(other);
                 OnOtherRing(other);
                 break;
-            case ReplicaReply reply:
-                _arguments.Peer.Answered(
-                    _open, wasRead: reply is Held or Confirmed, isCommit: reply is Journaled or Promised);
-                Finish(reply);
+            case ReplicaReply or PeerLost:
+                Finish(_ask.Take(message));
                 break;
-            case AskAgain when _arguments.Renewed is { } request:
+            case AskAgain when Arguments.Renewed is { } request:
                 _again = null;
                 Ask(request);
                 break;
             case AskAgain:
                 Finish(NotAsked.Moved);
-                break;
-            case PeerLost lost:
-                Finish(new ReplicaFailed(lost.Reason));
                 break;
             default:
                 Unhandled(message);
@@ -79,31 +60,25 @@ internal sealed class ReplicaAsk : UntypedActor
     protected override void PostStop()
     {
         _again?.Cancel();
-        // This node has no breaker for itself: no probe would ever close it.
-        if (_open.IsOpen && _arguments.Replication is { } replication && IsOverdue
-            && _arguments.Peer != replication.Peers.Self)
-            AskOutcomes.CountTimeout(_arguments, _open, replication);
-        else
-            _arguments.Peer.GivenUp(_open);
-        _span?.Dispose();
+        _ask.GiveUp(Context.System.Scheduler);
     }
 
     private void Ask(ReplicaRequest request)
     {
-        if (_arguments.Send(request, _open, _span) is { } refusal)
+        if (!_ask.TrySend(request, out var refusal))
             Finish(refusal);
     }
 
     /// <summary>Schedules a retry; meanwhile the two nodes exchange their ring states.</summary>
     private void OnOtherRing(OtherRing other)
     {
-        if (_arguments.Ring is not { } ring || IsForeign(other, ring))
+        if (Arguments.Ring is not { } ring || IsForeign(other, ring))
         {
             Finish(new NotAsked("the node belongs to another ring, see docs/operate/troubleshoot.md"));
             return;
         }
 
-        if (_arguments.Replication is not { } replication)
+        if (Arguments.Replication is not { } replication)
         {
             Finish(new NotAsked("the node has a different version of the ring"));
             return;
@@ -119,9 +94,7 @@ internal sealed class ReplicaAsk : UntypedActor
 
     private void Finish(ReplicaReply reply)
     {
-        AskOutcomes.CountReply(_arguments, reply);
-        _span?.SetTag("kv.answer", reply.GetType().Name);
-        Context.Parent.Tell(new ReplicaAnswer(_arguments.Round, _arguments.Replica, reply), Self);
+        Context.Parent.Tell(_ask.Finish(reply), Self);
         Context.Stop(Self);
     }
 

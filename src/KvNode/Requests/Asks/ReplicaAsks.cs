@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using KvNode.Peers;
 using KvNode.Runtime;
 
@@ -67,7 +68,8 @@ internal sealed class ReplicaAsks(
     public void GiveUp()
     {
         _actors?.Stop();
-        _own?.ForEach(ask => ask.GiveUp());
+        foreach (var ask in CollectionsMarshal.AsSpan(_own))
+            ask.GiveUp(system.Scheduler);
     }
 
     private void AskOwn(AskArguments arguments)

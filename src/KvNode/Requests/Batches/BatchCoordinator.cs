@@ -105,7 +105,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         try
         {
             if (message is null)
-                (_slots[index] = new Slot(this, plan, index)).Request.Start();
+                (_slots[index] = new Slot(this, index, plan.Prepare(index))).StartRequest();
             else if (_slots[index]?.Request.Receive(message) == false)
                 Unhandled(message);
             if (_slots[index] is not { Request.IsDone: true })
@@ -164,7 +164,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     private void Ask(int index, AskArguments ask)
     {
         if (!_nodes.TryGetValue(ask.Peer, out var node))
-            _nodes[ask.Peer] = node = new Node(_children.Spawn(NodeAsk.Props(ask.Peer, plan.Replication)));
+            _nodes[ask.Peer] = node = new Node(_children.Spawn(NodeAsk.Props(ask.Peer)));
         (node.Unsent ??= []).Add((index, ask));
         SendSoon();
     }
@@ -243,17 +243,16 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         private readonly BatchCoordinator _batch;
         private readonly int _index;
 
-        public Slot(BatchCoordinator batch, BatchPlan plan, int index)
+        public Slot(BatchCoordinator batch, int index, RunningRequest running)
         {
-            var request = plan.RequestAt(index);
             _batch = batch;
             _index = index;
-            Until = batch._takenAt + request.Timeout;
-            Asks = new ReplicaAsks(batch._system, this, plan.Replication, request) { AskInBatch = Ask };
-            Request = plan.Prepare(index, this);
+            Until = batch._takenAt + running.Request.Timeout;
+            Asks = new ReplicaAsks(batch._system, this, running.Replication, running.Request) { AskInBatch = Ask };
+            Request = running;
         }
 
-        public IRunningRequest Request { get; }
+        public RunningRequest Request { get; }
 
         public (TimeSpan Due, object Message)? Scheduled { get; set; }
 
@@ -269,6 +268,8 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         public TimeSpan Now => _batch.Now;
 
         protected override IActorRef Owner => _batch._self;
+
+        public void StartRequest() => Request.Start(this);
 
         public void Schedule(TimeSpan due, object message)
         {

@@ -9,13 +9,13 @@ namespace KvNode.Requests;
 internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
 {
     private readonly List<BatchedRequest?> _requests = [];
-    private readonly Func<BatchedRequest, ICoordinator, IRunningRequest> _prepareWrite;
+    private readonly Func<BatchedRequest, RunningRequest> _prepareWrite;
 
     /// <summary>Plans a client's batch.</summary>
     /// <param name="requests">At least one.</param>
     public BatchPlan(
         IReadOnlyList<BatchedRequest> requests, Replication replication,
-        Func<BatchedRequest, ICoordinator, IRunningRequest> prepareWrite)
+        Func<BatchedRequest, RunningRequest> prepareWrite)
         : this(replication, prepareWrite)
     {
         IsClosed = true;
@@ -31,7 +31,7 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
     /// Plans a batch that begins empty. Its coordinator runs each <see cref="BatchedRequest"/> that it is sent, until
     /// it gets <see cref="BatchCoordinator.Close"/>.
     /// </summary>
-    public BatchPlan(Replication replication, Func<BatchedRequest, ICoordinator, IRunningRequest> prepareWrite)
+    public BatchPlan(Replication replication, Func<BatchedRequest, RunningRequest> prepareWrite)
     {
         Replication = replication;
         _prepareWrite = prepareWrite;
@@ -57,16 +57,13 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
         Open++;
     }
 
-    public ClientRequest RequestAt(int index) => _requests[index]!.Value.Request;
-
     /// <summary>Chooses the request's replicas from the current ring.</summary>
-    public IRunningRequest Prepare(int index, ICoordinator coordinator)
+    public RunningRequest Prepare(int index)
     {
         var one = _requests[index]!.Value;
         return one.Request is GetEntity get
-            ? new RunningRead(
-                new ReadPlan(get, one.ReplyTo, Replication, Replication.Ring, Directed?[index]), coordinator)
-            : _prepareWrite(one, coordinator);
+            ? new RunningRead(get, one.ReplyTo, Replication, Directed?[index])
+            : _prepareWrite(one);
     }
 
     public void Release(int index)

@@ -1,6 +1,4 @@
-using System.Diagnostics;
 using KvNode.Peers;
-using KvNode.Peers.Breaker;
 using KvNode.Replica;
 using KvNode.Runtime;
 
@@ -11,7 +9,7 @@ namespace KvNode.Requests;
 /// <see cref="ReplicaAsk"/>. Answers that arrive while the coordinator is busy go to it together, but none waits for
 /// another.
 /// </summary>
-internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
+internal sealed class NodeAsk(Peer peer) : UntypedActor
 {
     private readonly IActorRef _self = Context.Self;
 
@@ -22,8 +20,7 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
     private List<(int Index, object Answer)>? _answers;
     private bool _isCoordinatorReady = true;
 
-    public static Props Props(Peer peer, Replication replication) =>
-        Akka.Actor.Props.CreateBy(new Producer(peer, replication));
+    public static Props Props(Peer peer) => Akka.Actor.Props.CreateBy(new Producer(peer));
 
     protected override void OnReceive(object message)
     {
@@ -59,17 +56,12 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
     /// <param name="hasEnded">Takes the position of a client request in the batch.</param>
     private void GiveUp(Func<int, bool> hasEnded)
     {
-        var now = Context.System.Scheduler.MonotonicClock;
         for (var number = 0; number < _calls.Count; number++)
         {
             if (_calls[number] is not { } call || !hasEnded(call.Index))
                 continue;
             _calls[number] = null;
-            if (call.Ask.Request.Deadline <= now && peer != replication.Peers.Self)
-                AskOutcomes.CountTimeout(call.Ask, call.Open, replication);
-            else
-                peer.GivenUp(call.Open);
-            call.Span?.Dispose();
+            call.Ask.GiveUp(Context.System.Scheduler);
         }
     }
 
@@ -77,22 +69,18 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
     {
         _calls.EnsureCapacity(_calls.Count + asks.Count);
         var requests = new List<(ReplicaRequest, IActorRef)>(asks.Count);
-        foreach (var (index, ask) in asks)
+        foreach (var (index, arguments) in asks)
         {
-            var open = new PendingRequest(new Asker(_replies, _calls.Count), ask.IsOfRead)
-            {
-                Kind = ask.Kind,
-                Bytes = peer == replication.Peers.Self ? 0 : ask.Bytes,
-            };
-            var call = new Call(index, ask, open, ask.BeginSpan());
-            if (ask.Register(open) is { } refusal)
+            var asker = new Asker(_replies, _calls.Count);
+            var call = new Call(index, new PendingAsk(arguments, asker));
+            if (!call.Ask.TryRegister(out var refusal))
             {
                 Finish(call, refusal);
                 continue;
             }
 
             _calls.Add(call);
-            requests.Add((AskArguments.Traced(ask.Request, call.Span), open.Asker));
+            requests.Add((call.Ask.Traced(arguments.Request), asker));
         }
 
         if (requests.Count > 0)
@@ -104,25 +92,13 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
         if (_calls[number] is not { } call)
             return;
         _calls[number] = null;
-        if (message is PeerLost lost)
-        {
-            Finish(call, new ReplicaFailed(lost.Reason));
-            return;
-        }
-
-        peer.Answered(call.Open, wasRead: message is Held or Confirmed, isCommit: message is Journaled or Promised);
-        Finish(call, (ReplicaReply)message);
+        Finish(call, call.Ask.Take(message));
     }
 
     private void Finish(Call call, ReplicaReply reply)
     {
-        AskOutcomes.CountReply(call.Ask, reply);
-        call.Span?.SetTag("kv.answer", reply.GetType().Name);
-        call.Span?.Dispose();
-        object answer = reply is OtherRing other
-            ? call.Ask.After(other)
-            : new ReplicaAnswer(call.Ask.Round, call.Ask.Replica, reply);
-        (_answers ??= []).Add((call.Index, answer));
+        var answer = call.Ask.Finish(reply);
+        (_answers ??= []).Add((call.Index, reply is OtherRing other ? call.Ask.Arguments.After(other) : answer));
     }
 
     /// <param name="Items">Each with the position of its client request in the batch.</param>
@@ -140,7 +116,7 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
     /// <summary>The coordinator has counted the last <see cref="Answers"/>.</summary>
     internal sealed record Ready;
 
-    private readonly record struct Call(int Index, AskArguments Ask, PendingRequest Open, Activity? Span);
+    private readonly record struct Call(int Index, PendingAsk Ask);
 
     private readonly record struct Replied(int Number, object Message);
 
@@ -153,8 +129,8 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
             replies.Add(new Replied(number, message));
     }
 
-    private sealed class Producer(Peer peer, Replication replication) : IActorProducer<NodeAsk>
+    private sealed class Producer(Peer peer) : IActorProducer<NodeAsk>
     {
-        public ActorBase Produce() => new NodeAsk(peer, replication);
+        public ActorBase Produce() => new NodeAsk(peer);
     }
 }

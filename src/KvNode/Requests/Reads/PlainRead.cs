@@ -7,10 +7,10 @@ namespace KvNode.Requests;
 /// <see cref="ReadQuorum"/> counts the answers.
 /// </summary>
 /// <param name="until">The deadline, by the host's clock.</param>
-internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
+internal sealed class PlainRead(IReadHost host, TimeSpan until)
 {
-    private ReadQuorum _quorum = new(plan.Quorum);
-    private ReadReplica _read = new(plan.Request.Key) { Ring = plan.RingVersion, Deadline = until };
+    private ReadQuorum _quorum = new(host.Quorum);
+    private ReadReplica _read = new(host.Request.Key) { Ring = host.RingVersion, Deadline = until };
     private Stage _stage;
     private bool _peerLacksMemory;
 
@@ -41,18 +41,18 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
     private bool MayHedge => _stage == Stage.Asking && _quorum.Unasked > 0;
 
     /// <summary>For a majority, an entry with an intent is not the answer yet, even if it has expired.</summary>
-    private bool IsUnresolved => plan.Request.IsStep || (Newest?.Intent is not null && plan.Quorum.IsMajority);
+    private bool IsUnresolved => host.Request.IsStep || (Newest?.Intent is not null && host.Quorum.IsMajority);
 
-    private Unavailable NoMemory => new(MemoryLease.Refusal, plan.Settings.RetryAfter);
+    private Unavailable NoMemory => new(MemoryLease.Refusal, host.Settings.RetryAfter);
 
     /// <inheritdoc cref="ReadQuorum.HasHeard"/>
     public bool HasHeard(int replica) => _quorum.HasHeard(replica);
 
     public void Start()
     {
-        _judgedAt = plan.ExpiryTime;
-        plan.Extra.Earn(plan.Quorum.Ack);
-        Proceed(plan.ExpectedHere);
+        _judgedAt = host.ExpiryTime;
+        host.Extra.Earn(host.Quorum.Ack);
+        Proceed(host.ExpectedHere);
         Schedule();
     }
 
@@ -70,14 +70,15 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
 
     public void OnHedgeDue()
     {
-        if (MayHedge && !(plan.Insists && _quorum.IsOutstanding(0)) && TryAffordHedge())
+        var awaitsFirst = host.Insists && _quorum.IsOutstanding(0);
+        if (MayHedge && !awaitsFirst && TryAffordHedge())
             TryAskOneMore();
         Schedule();
     }
 
     public void OnDeadline()
     {
-        _quorum = _quorum.GiveUp(Deadline.Explain(plan.Request.Timeout));
+        _quorum = _quorum.GiveUp(Deadline.Explain(host.Request.Timeout));
         Proceed();
     }
 
@@ -85,13 +86,13 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
     /// A replica with a long queue at its disk answers reads quickly, but is stale, and takes no write-back in time.
     /// </summary>
     private bool TryAffordHedge() =>
-        _quorum.Acks >= plan.Quorum.Ack && _read.Deadline - host.Now < plan.Request.Timeout * 0.9
-            ? plan.Extra.TryHedgeWriteBack()
-            : plan.Extra.TryHedge();
+        _quorum.Acks >= host.Quorum.Ack && _read.Deadline - host.Now < host.Request.Timeout * 0.9
+            ? host.Extra.TryHedgeWriteBack()
+            : host.Extra.TryHedge();
 
     /// <summary>A value's size is known only once a replica has sent it. The response holds a second copy.</summary>
     private bool TryCharge(Entry entry) =>
-        plan.Request.Memory is not { } lease
+        host.Request.Memory is not { } lease
         || entry.Value.Length <= lease.MaxUncharged || lease.TryGrowTo(2L * entry.Value.Length);
 
     private void EndWithoutMemory()
@@ -105,9 +106,9 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
     {
         _peerLacksMemory |= answer.Reply is ReplicaFailed { Kind: FailureKind.OutOfMemory };
         if (answer.Reply is Held { Entry: { } entry })
-            plan.Observe(entry.Version);
+            host.Observe(entry.Version);
         else if (answer.Reply is Journaled)
-            plan.Extra.CountWriteBack();
+            host.Extra.CountWriteBack();
         _quorum = _quorum.Add(answer.Replica, answer.Reply);
         Proceed();
     }
@@ -115,9 +116,9 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
     /// <summary>The ring's members have changed: starts over with the key's new replicas.</summary>
     private void Move()
     {
-        plan.Renew();
-        _read = _read with { Ring = plan.RingVersion };
-        _quorum = new ReadQuorum(plan.Quorum);
+        host.Renew();
+        _read = _read with { Ring = host.RingVersion };
+        _quorum = new ReadQuorum(host.Quorum);
         _round++;
         Proceed();
     }
@@ -137,7 +138,7 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
                     WriteBack(replica, _quorum.Newest!);
                     break;
                 case ReadAction.Answer:
-                    Answer(_quorum.Response(_judgedAt, plan.NameOf));
+                    Answer(_quorum.Response(_judgedAt, host.NameOf));
                     break;
                 default:
                     if (_stage == Stage.Answered && _quorum.IsComplete)
@@ -152,13 +153,13 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
         _stage = Stage.Answered;
         if (_peerLacksMemory && reply is NotEnoughReplicas)
         {
-            plan.Request.Memory?.Lacked = MemoryLease.UnknownSize;
+            host.Request.Memory?.Lacked = MemoryLease.UnknownSize;
             reply = NoMemory;
         }
 
-        host.Answer(reply is Found or NotFound && IsUnresolved ? new Stored(Newest, reply.Acks, reply.From) : reply);
-        if (reply is Found or NotFound && _quorum.Unasked is var others and > 0
-            && plan.Extra.TryCompare(others, plan.OwnMedian))
+        var hasSucceeded = reply is Found or NotFound;
+        host.Answer(hasSucceeded && IsUnresolved ? new Stored(Newest, reply.Acks, reply.From) : reply);
+        if (hasSucceeded && _quorum.Unasked is var others and > 0 && host.Extra.TryCompare(others, host.OwnMedian))
         {
             while (TryAskOneMore())
             {
@@ -183,7 +184,7 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
 
     private void WriteBack(int replica, Entry newest)
     {
-        var write = new WriteReplica(newest, IsWriteBack: true) { Ring = plan.RingVersion, Deadline = _read.Deadline };
+        var write = new WriteReplica(newest, IsWriteBack: true) { Ring = host.RingVersion, Deadline = _read.Deadline };
         host.Ask(_round, replica, write);
     }
 
@@ -204,13 +205,13 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
     /// </summary>
     private TimeSpan HedgeAfter()
     {
-        var settings = plan.Settings.Reads;
+        var settings = host.Settings.Reads;
         if (settings.HedgeAfter is { } configured)
             return configured;
         var hedge = settings.HedgeAfterMin;
         for (var replica = 0; replica < _quorum.Quorum.From; replica++)
         {
-            if (_quorum.IsOutstanding(replica) && plan.Percentile95Of(replica) is var latency && latency > hedge)
+            if (_quorum.IsOutstanding(replica) && host.Percentile95Of(replica) is var latency && latency > hedge)
                 hedge = latency;
         }
 

@@ -1,87 +1,118 @@
-using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
+using KvNode.Peers;
 
 namespace KvNode.Requests;
 
-/// <summary>Carries the messages of a <see cref="PlainRead"/>, alone or in a batch.</summary>
-internal sealed class RunningRead : IRunningRequest, IReadHost
+/// <summary>The host of a <see cref="PlainRead"/>. It chooses the replicas when it is created.</summary>
+internal sealed class RunningRead : RunningRequest, IReadHost
 {
-    private readonly ReadPlan _plan;
-    private readonly ICoordinator _coordinator;
-    private readonly PlainRead _read;
-    private readonly Activity? _span;
-    private ReplyGuard _reply;
+    private readonly DirectedRead? _directed;
 
-    public RunningRead(ReadPlan plan, ICoordinator coordinator)
+    /// <summary>The ring from which the replicas were chosen.</summary>
+    private HashRing _ring;
+
+    /// <summary>The nodes to ask, in order; fewer than requested if the ring has shrunk.</summary>
+    private Peer[] _replicas;
+
+    /// <param name="directed">Null for a client's read.</param>
+    public RunningRead(GetEntity request, IActorRef replyTo, Replication replication, DirectedRead? directed = null)
+        : base(request, replyTo, replication)
     {
-        _plan = plan;
-        _coordinator = coordinator;
-        _read = new PlainRead(plan, this, coordinator.Until);
-        _span = Spans.BeginUnder(plan.Request.Span, "kv.read", ActivityKind.Internal);
+        _directed = directed;
+        Renew();
     }
 
-    public bool IsDone => _read.IsDone;
+    public override bool IsDone => Read.IsDone;
 
-    TimeSpan IReadHost.Now => _coordinator.Now;
+    public Quorum Quorum { get; private set; }
 
-    public void Start() => _read.Start();
+    public ulong RingVersion => Replication.VersionOf(_ring);
 
-    public bool Receive(object message)
+    public ReplicationSettings Settings => Replication.Settings;
+
+    public ExtraAsks Extra => Replication.Extra;
+
+    public bool Insists => _directed is { Insists: true };
+
+    public Version ExpectedHere => Quorum.Ack > 1 && _replicas[0] == Replication.Peers.Self
+        ? Replication.CachedVersion(Request.Key)
+        : Version.None;
+
+    public long ExpiryTime => Replication.Clock.Expiry.Now;
+
+    public TimeSpan OwnMedian => Replication.Peers.Self.ReadMedian;
+
+    protected override string SpanName => "kv.read";
+
+    private PlainRead Read => field ??= new PlainRead(this, Coordinator.Until);
+
+    public TimeSpan Percentile95Of(int replica) => PeerAt(replica)?.ReadPercentile95 ?? TimeSpan.Zero;
+
+    public string NameOf(int replica) => PeerAt(replica)?.Member.Address ?? "missing replica";
+
+    public void Observe(Version seen) => Replication.Clock.TryObserve(seen);
+
+    [MemberNotNull(nameof(_ring), nameof(_replicas))]
+    public void Renew()
+    {
+        _ring = Replication.Ring;
+        Quorum = Settings.QuorumOf(Request, _ring);
+        _replicas = ReadOrder.Of(_ring.Owners(Request.Key.Partition, Quorum.From), Replication.Peers, _directed?.First);
+    }
+
+    public void ScheduleHedge(TimeSpan due) => Coordinator.Schedule(due, new HedgeDue());
+
+    public void ScheduleDeadline() => Coordinator.Schedule(Coordinator.Until, Deadline.Passed);
+
+    public void Ask(int round, int replica, ReplicaRequest request) =>
+        Coordinator.Asks.Ask(PeerAt(replica), _ring, request, round, replica, Span);
+
+    public void Answer(ClientReply reply)
+    {
+        MarkAnswered();
+        if (reply is Stored met && !Request.IsStep)
+            Resolve(met);
+        else
+            ReplyTo.Tell(_directed is null ? reply : OutcomeOf(reply), Coordinator.Self);
+    }
+
+    protected override void Begin() => Read.Start();
+
+    protected override bool PassToCore(object message)
     {
         switch (message)
         {
             case ReplicaAnswer answer:
-                _read.OnAnswer(answer);
+                Read.OnAnswer(answer);
                 return true;
             case HedgeDue:
-                _read.OnHedgeDue();
-                return true;
-            case AskArguments again:
-                _coordinator.Asks.AskByActor(again);
+                Read.OnHedgeDue();
                 return true;
             case Deadline:
-                _read.OnDeadline();
+                Read.OnDeadline();
                 return true;
             default:
                 return false;
         }
     }
 
-    public void End()
-    {
-        _coordinator.Asks.GiveUp();
-        _span?.Dispose();
-    }
-
-    void IReadHost.ScheduleHedge(TimeSpan due) => _coordinator.Schedule(due, new HedgeDue());
-
-    void IReadHost.ScheduleDeadline() => _coordinator.Schedule(_coordinator.Until, Deadline.Passed);
-
-    void IReadHost.Ask(int round, int replica, ReplicaRequest request) =>
-        _coordinator.Asks.Ask(_plan.PeerAt(replica), _plan.Ring, request, round, replica, _span);
-
-    void IReadHost.Answer(ClientReply reply)
-    {
-        _reply.MarkAnswered();
-        if (reply is Stored met && !_plan.Request.IsStep)
-            Resolve(met);
-        else
-            _plan.ReplyTo.Tell(_plan.Directed is null ? reply : OutcomeOf(reply), _coordinator.Self);
-    }
+    /// <returns>Null if the ring has no node for this replica.</returns>
+    private Peer? PeerAt(int replica) => replica < _replicas.Length ? _replicas[replica] : null;
 
     /// <summary>The final reply is no older than what this read has heard.</summary>
     private void Resolve(Stored met)
     {
-        var replyTo = _plan.ReplyTo;
-        var self = _coordinator.Self;
-        var heard = _plan.Directed is null ? null : OutcomeOf(met);
-        _plan.Replication.Intents.Finish(
-            _plan.Request, met, _coordinator.Until,
+        var replyTo = ReplyTo;
+        var self = Coordinator.Self;
+        var heard = _directed is null ? null : OutcomeOf(met);
+        Replication.Intents.Finish(
+            Request, met, Coordinator.Until,
             reply => replyTo.Tell(heard is null ? reply : heard with { Reply = reply }, self));
     }
 
     private ReadOutcome OutcomeOf(ClientReply reply) => ReadOutcome.Of(
-        reply, _read.Newest,
-        [.. _plan.Replicas.Where((_, replica) => _read.HasHeard(replica)).Select(peer => peer.Member.Ordinal)]);
+        reply, Read.Newest,
+        [.. _replicas.Where((_, replica) => Read.HasHeard(replica)).Select(peer => peer.Member.Ordinal)]);
 
     private sealed record HedgeDue;
 }

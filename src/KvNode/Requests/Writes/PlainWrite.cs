@@ -8,9 +8,9 @@ namespace KvNode.Requests;
 /// at <c>ack</c> acknowledgements, and then waits for the rest to learn who needs a hint. <see cref="WriteQuorum"/>
 /// counts the answers of each round.
 /// </summary>
-internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost host)
+internal sealed class PlainWrite(IWriteHost host, IWriteClock clock)
 {
-    private WriteQuorum _quorum = new(plan.Quorum);
+    private WriteQuorum _quorum = new(host.Quorum);
     private VersionStatus _status;
     private TimeSpan _until;
 
@@ -44,13 +44,11 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     /// <summary>A write whose last replacement is not its entry waits for the outcome in the old ring.</summary>
     private bool MayMove => Stage == WriteStage.Asking && (_replacement is null || _replacement == _entry);
 
-    private WriteVersions Versions => new(plan, clock);
-
-    private string Silence => Deadline.Explain(plan.Request.Timeout);
+    private string Silence => Deadline.Explain(host.Request.Timeout);
 
     public void Start()
     {
-        if (plan.Quorum.Ack > 1 && !clock.IsCompared)
+        if (host.Quorum.Ack > 1 && !clock.IsCompared)
         {
             // Nobody else can be asked yet, and this node alone is not enough.
             Refuse(NotApplied(Peer.NoPeerHeard));
@@ -65,7 +63,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     {
         if (Stage != WriteStage.AwaitingTime)
             return;
-        if (clock.MustWait(plan.Request))
+        if (clock.MustWait(host.Request))
             AwaitTime();
         else
             Begin();
@@ -109,14 +107,14 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         if (_entry is null)
             return;
         if (_quorum.FinalAction() is { Count: > 0 } missed)
-            plan.HintMissed(_entry, missed);
-        if (plan.IsMoving && _quorum.Verdict == WriteVerdict.Acknowledged)
-            plan.HintNewOwners(_entry);
+            host.HintMissed(_entry, missed);
+        if (host.IsMoving && _quorum.Verdict == WriteVerdict.Acknowledged)
+            host.HintNewOwners(_entry);
     }
 
     private void Begin()
     {
-        if (plan.AsksForVersion)
+        if (host.AsksForVersion)
         {
             Stage = WriteStage.Probing;
             host.Probe(_until);
@@ -127,28 +125,41 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         }
     }
 
+    /// <summary>Each check follows the taking of the version, since the machine may be paused at any moment.</summary>
+    /// <param name="above">The newest version that a quorum has reported, if one was asked.</param>
     private void Stamp(Version? above)
     {
-        _isProvisional = clock.TryBeginProvisional(plan.Request.Key);
-        if (!Versions.TryTakeFirst(above, out var version, out var refusal))
-        {
-            if (refusal is null)
-                AwaitTime();
-            else
-                Refuse(refusal);
-            return;
-        }
+        var request = host.Request;
+        _isProvisional = clock.TryBeginProvisional(request.Key);
+        if (above is { } newest)
+            clock.Observe(newest);
+        if (request.Window is { } window)
+            clock.Observe(window.Lowest);
+        if (!clock.TryNext(out var version))
+            Refuse(new Unavailable(clock.Hindrance, host.RetryAfter));
+        else if (!request.MayHave(version))
+            Refuse(new ConditionFailed(version, 0, host.Quorum.From));
+        // A write that this node alone may acknowledge must work without any peer, and so never waits.
+        else if (host.Quorum.Ack > 1 && clock.MustWait(request))
+            AwaitTime();
+        else if (clock.IsTooLateFor(request))
+            Refuse(new Unavailable(IWriteClock.TooLate, host.RetryAfter));
+        else
+            Send(version, version > above ? VersionStatus.AboveEarlier : VersionStatus.Unchecked);
+    }
 
+    private void Send(Version version, VersionStatus status)
+    {
         Stage = WriteStage.Asking;
-        _status = version > above ? VersionStatus.AboveEarlier : VersionStatus.Unchecked;
-        _entry = clock.Stamp(plan.Request, version);
+        _status = status;
+        _entry = clock.Stamp(host.Request, version);
         AskAll();
     }
 
     private void AwaitTime()
     {
         Stage = WriteStage.AwaitingTime;
-        if (plan.HasQuorum)
+        if (host.HasQuorum)
             host.SetAlarm(IWriteClock.Recheck);
         else
             Refuse(NotApplied(IWriteClock.Unchecked));
@@ -160,7 +171,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         {
             // That a new owner once showed the entry does not place it before what was written meanwhile.
             MustHold = _status == VersionStatus.Pinned,
-            Ring = plan.RingVersion,
+            Ring = host.RingVersion,
             Deadline = _until,
         };
         for (var replica = 0; replica < _quorum.Quorum.From; replica++)
@@ -173,8 +184,8 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     /// <summary>Discards the answers so far, and sends the same version to the key's new replicas.</summary>
     private void Move()
     {
-        plan.Renew();
-        _quorum = _quorum.Moved(plan.Quorum);
+        host.Renew();
+        _quorum = _quorum.Moved(host.Quorum);
         _status = VersionStatus.Pinned;
         AskAll();
     }
@@ -231,7 +242,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     private void Restamp()
     {
         RarePaths.Note(RarePath.RestampDue);
-        if (_status == VersionStatus.Pinned || !Versions.TryTakeAbove(_quorum.Newest, out var version))
+        if (_status == VersionStatus.Pinned || !TryTakeAbove(_quorum.Newest, out var version))
             Fail(_quorum.GiveUp("no answer yet"));
         else if (_quorum.Verdict == WriteVerdict.StampAnew)
             BeginRound(StampedAnew(version));
@@ -239,16 +250,28 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
             Replace(_entry!.Restamp(version));
     }
 
+    private bool TryTakeAbove(Version newest, out Version version)
+    {
+        // The clock is past a replica's newer version, unless that is too far ahead to follow.
+        if (!clock.TryNext(out version) || version <= newest)
+            return false;
+        // The write's window has ended.
+        if (!host.Request.MayHave(version))
+            return false;
+        // Its sender may have given up.
+        return host.Request.NotAfter is null || !(clock.IsInDoubt || clock.IsTooLateFor(host.Request));
+    }
+
     /// <summary>A provisional write's expiry would not be corrected under a final version.</summary>
     private Entry StampedAnew(Version version) =>
-        _isProvisional ? clock.Stamp(plan.Request, version) : _entry!.Restamp(version);
+        _isProvisional ? clock.Stamp(host.Request, version) : _entry!.Restamp(version);
 
     private void Replace(Entry entry)
     {
         var replica = _quorum.Replaceable;
         _replacement = entry;
         _quorum = _quorum.Replacing();
-        var request = new ReplaceReplica(entry, _entry!.Version) { Ring = plan.RingVersion, Deadline = _until };
+        var request = new ReplaceReplica(entry, _entry!.Version) { Ring = host.RingVersion, Deadline = _until };
         host.Ask(_quorum.Round, replica, request);
     }
 
@@ -263,13 +286,13 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     private void Fail(WriteQuorum quorum)
     {
         if (!TryFinishByBallot())
-            Answer(quorum.Response(_entry!.Version, plan.NameOf));
+            Answer(quorum.Response(_entry!.Version, host.NameOf));
     }
 
     /// <summary>After an unanswered replacement two versions may surface, and a ballot can judge only one.</summary>
     private bool TryFinishByBallot()
     {
-        if (!_hasMetPromise || _quorum.IsReplacing || !plan.SuitsBallot)
+        if (!_hasMetPromise || _quorum.IsReplacing || !host.SuitsBallot)
             return false;
         host.FinishByBallot(_entry!.Version, isTraceable: _status != VersionStatus.Pinned, _until);
         // It leaves no hints, which would count as shown.
@@ -279,7 +302,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     }
 
     private NotEnoughReplicas NotApplied(string reason) =>
-        new(plan.Quorum.Ack, 0, plan.Quorum.From, OutcomeUnknown: false, reason);
+        new(host.Quorum.Ack, 0, host.Quorum.From, OutcomeUnknown: false, reason);
 
     private void Refuse(ClientReply reply)
     {

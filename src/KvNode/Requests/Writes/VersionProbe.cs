@@ -8,24 +8,24 @@ namespace KvNode.Requests;
 /// counts as later, and it needs no restamping.
 /// </summary>
 /// <param name="until">The deadline of the requests. The parent stops this actor then.</param>
-internal sealed class VersionProbe(WritePlan plan, TimeSpan until) : UntypedActor
+internal sealed class VersionProbe(RunningWrite write, TimeSpan until) : UntypedActor
 {
-    private readonly ReplicaAsks _asks = new(Context, plan.Replication, plan.Request);
-    private readonly TransferTally _tally = new(plan.Quorum);
+    private readonly ReplicaAsks _asks = new(Context, write.Replication, write.Request);
+    private readonly TransferTally _tally = new(write.Quorum);
     private Version _newest;
 
-    public static Props Props(WritePlan plan, TimeSpan until) => Akka.Actor.Props.CreateBy(new Producer(plan, until));
+    public static Props Props(RunningWrite write, TimeSpan until) =>
+        Akka.Actor.Props.CreateBy(new Producer(write, until));
 
     protected override void PreStart()
     {
-        var read = new ReadReplica(plan.Request.Key)
+        var read = new ReadReplica(write.Request.Key)
         {
             IsOfVersion = true,
-            Ring = plan.RingVersion,
+            Ring = write.RingVersion,
             Deadline = until,
         };
-        for (var replica = 0; replica < plan.Quorum.From; replica++)
-            plan.Ask(_asks, read, round: 1, replica, span: null);
+        write.AskAll(_asks, read);
     }
 
     protected override void OnReceive(object message)
@@ -51,9 +51,9 @@ internal sealed class VersionProbe(WritePlan plan, TimeSpan until) : UntypedActo
         Context.Stop(Self);
     }
 
-    private sealed class Producer(WritePlan plan, TimeSpan until) : IActorProducer<VersionProbe>
+    private sealed class Producer(RunningWrite write, TimeSpan until) : IActorProducer<VersionProbe>
     {
-        public ActorBase Produce() => new VersionProbe(plan, until);
+        public ActorBase Produce() => new VersionProbe(write, until);
     }
 }
 

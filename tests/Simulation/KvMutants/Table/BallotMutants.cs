@@ -35,7 +35,7 @@ internal static class BallotMutants
             "A replica acknowledges a lift that it does not hold",
             new Edit("src/KvNode/Ballots/Ballot.cs", "MustHold = true", "MustHold = false"))
         {
-            Test = "BallotCoordinatorTests.A_lift_is_a_write_back_that_the_replicas_must_hold",
+            Test = "RunningBallotsTests.A_lift_is_a_write_back_that_the_replicas_must_hold",
         },
         new(
             "firm-base",
@@ -90,7 +90,7 @@ internal static class BallotMutants
             "A ballot counts promises from before a node lost its data",
             new Edit("src/KvNode/Ballots/ConditionalWrite.cs", "when answer.IsMoved", "when false"))
         {
-            Test = "BallotCoordinatorTests.Promises_from_before_a_node_lost_its_data_do_not_count_after_it",
+            Test = "RunningBallotsTests.Promises_from_before_a_node_lost_its_data_do_not_count_after_it",
         },
         new(
             "resent-must-hold",

@@ -22,8 +22,9 @@ internal static class EvidenceMutants
             "A write in a batch is acknowledged by a single replica",
             new Edit(
                 "src/KvNode/Hosting/Coordinators.cs",
-                "new WritePlan(write.Request,",
-                "new WritePlan(write.Request with { Given = null, Quorum = new(1, write.Request.Quorum.From) },")),
+                "PrepareWrite(write.Request,",
+                "PrepareWrite(write.Request.NeedsBallot ? write.Request"
+                    + " : write.Request with { Given = null, Quorum = new(1, write.Request.Quorum.From) },")),
         new(
             "range-covers-one-partition",
             "A range goes on without a node if the first partition can spare it",

@@ -60,7 +60,7 @@ internal static class LeaseMutants
         new(
             "read-judged-at-its-end",
             "A read judges expiry when its last answer arrives, and misses a value that was renewed meanwhile",
-            new Edit("src/KvNode/Requests/Reads/PlainRead.cs", "Response(_judgedAt,", "Response(plan.ExpiryTime,"))
+            new Edit("src/KvNode/Requests/Reads/PlainRead.cs", "Response(_judgedAt,", "Response(host.ExpiryTime,"))
         {
             Options = Leases,
             Says = Missed,

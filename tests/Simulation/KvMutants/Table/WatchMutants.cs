@@ -113,8 +113,8 @@ internal static class WatchMutants
             "A stream takes a value for expired a second before its time",
             new Edit("src/KvNode/Replica/ExpiryReporter.cs", "Step(clock.Expiry.Now,", "Step(clock.Expiry.Now + 1000,"),
             new Edit(
-                "src/KvNode/Requests/Reads/ReadPlan.cs", "=> Replication.Clock.Expiry.Now;",
-                "=> Replication.Clock.Expiry.Now + (Directed is null ? 0 : 1000);"))
+                "src/KvNode/Requests/Reads/RunningRead.cs", "=> Replication.Clock.Expiry.Now;",
+                "=> Replication.Clock.Expiry.Now + (_directed is null ? 0 : 1000);"))
         {
             HasWatches = true,
             Options = "--nodes 3 --faults none --expiry true",

@@ -3,13 +3,13 @@ using KvNode.Clock;
 
 namespace KvNode.Tests.Requests;
 
-public class WriteCoordinatorTests : ActorTest
+public class RunningWriteTests : ActorTest
 {
     private static readonly Quorum TwoOfThree = new(2, 3);
 
     private readonly Stage _stage;
 
-    public WriteCoordinatorTests() => _stage = new Stage(this);
+    public RunningWriteTests() => _stage = new Stage(this);
 
     [Fact]
     public void Every_replica_is_sent_the_same_entry()
@@ -263,5 +263,5 @@ public class WriteCoordinatorTests : ActorTest
         _stage.Replicas[replica].Reply(reply);
     }
 
-    public sealed class InBatch : WriteCoordinatorTests, IInBatch;
+    public sealed class InBatch : RunningWriteTests, IInBatch;
 }

@@ -7,7 +7,7 @@ using static KvNode.Tests.Ballots.BallotSamples;
 
 namespace KvNode.Tests.Ballots;
 
-public class BallotCoordinatorTests : BallotTest
+public class RunningBallotsTests : BallotTest
 {
     private static readonly Promised Empty = Holds(null);
     private static readonly Journaled Taken = new(V(1));
@@ -193,10 +193,10 @@ public class BallotCoordinatorTests : BallotTest
     [Fact]
     public void A_plain_write_that_a_ballot_has_built_on_is_finished_under_its_first_version()
     {
-        Action<UnfinishedWrite> finish = write =>
-            Sys.ActorOf(new BallotPlan(write.Request, write.ReplyTo, Ballots) { Unfinished = write }.ToProps());
+        Action<UnfinishedWrite> finish = write => Sys.ActorOf(
+            SingleCoordinator.Props(new RunningBallots(write.Request, write.ReplyTo, Ballots) { Unfinished = write }));
         var delete = new DeleteEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline);
-        Sys.ActorOf(WriteCoordinator.Props(delete, Stage.Client.Ref, Stage.Replication, finish));
+        Sys.ActorOf(SingleCoordinator.Props(new RunningWrite(delete, Stage.Client.Ref, Stage.Replication, finish)));
         var sent = Answer<WriteReplica>().Entry;
         var lifted = sent.Lift(new Version(sent.Version.Value + 1));
         foreach (var replica in Stage.Replicas[..2])
@@ -262,5 +262,5 @@ public class BallotCoordinatorTests : BallotTest
         Assert.False(Stage.Replicas[0].HasMessages);
     }
 
-    public sealed class InBatch : BallotCoordinatorTests, IInBatch;
+    public sealed class InBatch : RunningBallotsTests, IInBatch;
 }

@@ -4,13 +4,13 @@ using KvNode.Requests;
 
 namespace KvNode.Tests.Requests;
 
-public class ReadCoordinatorTests : ActorTest
+public class RunningReadTests : ActorTest
 {
     private static readonly Quorum TwoOfThree = new(2, 3);
 
     private readonly Stage _stage;
 
-    public ReadCoordinatorTests() => _stage = new Stage(this);
+    public RunningReadTests() => _stage = new Stage(this);
 
     [Fact]
     public void Only_ack_replicas_are_asked_this_node_first()
@@ -30,8 +30,8 @@ public class ReadCoordinatorTests : ActorTest
     public void No_hedge_replaces_the_replica_on_which_a_read_insists()
     {
         var stage = new Stage(this, hedgeAfter: TimeSpan.FromMilliseconds(1));
-        Sys.ActorOf(Akka.Actor.Props.CreateBy(new ReadPlan(
-            new GetEntity(Stage.Key, TwoOfThree, Stage.Deadline), TestActor, stage.Replication, stage.Replication.Ring,
+        Sys.ActorOf(SingleCoordinator.Props(new RunningRead(
+            new GetEntity(Stage.Key, TwoOfThree, Stage.Deadline), TestActor, stage.Replication,
             new DirectedRead(Stage.Key, First: 2, Insists: true))));
         Hold(stage.ProbeOf("a:1"), 5);
         stage.ProbeOf("b:1").ExpectNoMsg(TimeSpan.FromMilliseconds(100));
@@ -242,5 +242,5 @@ public class ReadCoordinatorTests : ActorTest
         return probes.First(probe => condition(probe));
     }
 
-    public sealed class InBatch : ReadCoordinatorTests, IInBatch;
+    public sealed class InBatch : RunningReadTests, IInBatch;
 }
