@@ -20,7 +20,27 @@ internal sealed class AssemblyWeaver(HookTable hooks)
                 Weave(method);
         }
 
+        if (assembly.MainModule.GetType("Akka.Dispatch.Mailbox") is { } mailbox)
+            LimitTurns(mailbox);
         assembly.Write(output);
+    }
+
+    /// <summary>
+    /// Ends a mailbox's turn after one message. No dispatcher can: the lowest throughput allows two, and no deadline
+    /// passes while virtual time stands still.
+    /// </summary>
+    private void LimitTurns(TypeDefinition mailbox)
+    {
+        var turn = mailbox.Methods.SingleOrDefault(
+            method => method is { Name: "ProcessMailbox", Parameters: [{ Name: "left" }, ..] });
+        if (turn is null)
+        {
+            _faults.Add($"{mailbox} has no ProcessMailbox(left, ...): adapt {nameof(LimitTurns)} to this Akka.NET");
+            return;
+        }
+
+        turn.Body.Instructions.Insert(0, Instruction.Create(OpCodes.Ldc_I4_0));
+        turn.Body.Instructions.Insert(1, Instruction.Create(OpCodes.Starg, turn.Parameters[0]));
     }
 
     private void Weave(MethodDefinition method)

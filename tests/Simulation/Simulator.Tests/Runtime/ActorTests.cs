@@ -57,6 +57,27 @@ public class ActorTests
     }
 
     [SimulatedFact]
+    public void Another_actor_may_run_between_any_two_messages()
+    {
+        using var world = new SimulationWorld(1);
+        var system = new TestNode(world, "a").Start();
+        var handled = "";
+        foreach (var name in "xy")
+        {
+            var actor = system.ActorOf(Doing.Props(_ =>
+            {
+                handled += name;
+                return null;
+            }));
+            for (var message = 0; message < 60; message++)
+                actor.Tell(message);
+        }
+
+        world.RunFor(Second);
+        Assert.Contains("xyx", handled, StringComparison.Ordinal);
+    }
+
+    [SimulatedFact]
     public void A_failing_child_is_restarted_and_a_stash_and_timers_work()
     {
         using var world = new SimulationWorld(1);
