@@ -1,15 +1,12 @@
 namespace KvPlatform;
 
-/// <summary>
-/// Tells devices from files by their full paths. .NET does not tell the type of a file, and a device such as /dev/null
-/// can seek.
-/// </summary>
+/// <summary>The paths of streams that the type of an open handle cannot reveal.</summary>
 internal static class DevicePath
 {
     public static bool IsStandardOutput(string fullPath) => fullPath is "/dev/stdout" or "/dev/fd/1";
 
-    public static bool IsOfUnix(string fullPath) =>
-        (Begins(fullPath, "/dev/") || Begins(fullPath, "/proc/")) && !Begins(fullPath, "/dev/shm/");
+    /// <summary>On macOS such a path is no link, so nothing tells where the file behind it lies.</summary>
+    public static bool IsDescriptor(string fullPath) => Begins(fullPath, "/dev/fd/");
 
     /// <summary>A named pipe, or a name such as NUL, whose full path is <c>\\.\NUL</c>.</summary>
     public static bool IsOfWindows(string fullPath) =>

@@ -3,8 +3,8 @@ using Microsoft.Win32.SafeHandles;
 namespace KvPlatform;
 
 /// <summary>
-/// Syncs files to disk. <see cref="RandomAccess.FlushToDisk"/> does the same, but on Unix it does not report failures
-/// (as of .NET 10).
+/// Syncs files to disk. <see cref="RandomAccess.FlushToDisk"/> does the same, but on Unix it hides <c>EROFS</c> (as of
+/// .NET 11). That is the error of a disk that has turned read-only, whose lost writes would then be acknowledged.
 /// </summary>
 internal static class DiskSync
 {

@@ -26,10 +26,7 @@ internal sealed class FileLinks : IDisposable
     public bool TryHold(string file, string link)
     {
         if (!OperatingSystem.IsLinux())
-        {
-            var isLinked = TryHardLink(Path.GetFullPath(file), Path.GetFullPath(link));
-            return isLinked || File.Exists(file) ? isLinked : throw new FileNotFoundException($"{file} is gone", file);
-        }
+            return TryHardLink(file, link);
 
         _handles.Add(File.OpenHandle(file, share: FileShare.ReadWrite));
         File.CreateSymbolicLink(link, $"/proc/self/fd/{_handles[^1].DangerousGetHandle()}");
@@ -38,14 +35,17 @@ internal sealed class FileLinks : IDisposable
 
     public void Dispose() => _handles.ForEach(handle => handle.Dispose());
 
-    private static bool TryHardLink(string file, string link) => OperatingSystem.IsWindows()
-        ? LinkOnWindows(FileNames.ForWindows(link), FileNames.ForWindows(file), security: 0)
-        : Link(file, link) == 0;
-
-    [DllImport("kernel32.dll", EntryPoint = "CreateHardLinkW", CharSet = CharSet.Unicode)]
-    private static extern bool LinkOnWindows(string link, string file, nint security);
-
-    [DllImport("libc", EntryPoint = "link")]
-    private static extern int Link(
-        [MarshalAs(UnmanagedType.LPUTF8Str)] string file, [MarshalAs(UnmanagedType.LPUTF8Str)] string link);
+    /// <inheritdoc cref="TryHold" path="/returns|/exception"/>
+    internal static bool TryHardLink(string file, string link)
+    {
+        try
+        {
+            File.CreateHardLink(Path.GetFullPath(link), Path.GetFullPath(file));
+            return true;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return File.Exists(file) ? false : throw new FileNotFoundException($"{file} is gone", file, e);
+        }
+    }
 }

@@ -1,12 +1,10 @@
+using Microsoft.Win32.SafeHandles;
+
 namespace KvPlatform;
 
 /// <summary>The writing end of a pipe on Windows, where an anonymous pipe is a named one too.</summary>
-internal sealed class WindowsPipe(nint handle)
+internal sealed class WindowsPipe(SafeFileHandle handle)
 {
-    // STD_OUTPUT_HANDLE and FILE_TYPE_PIPE.
-    private const int StandardOutput = -11;
-    private const int PipeType = 3;
-
     // FilePipeLocalInformation has ten 32-bit fields, and NamedPipeState is the ninth.
     private const int LocalInformation = 24;
     private const int Fields = 10;
@@ -17,11 +15,18 @@ internal sealed class WindowsPipe(nint handle)
     private const int Closing = 4;
     private const uint DisconnectedStatus = 0xC00000B0;
 
-    /// <returns>Null if standard output is no pipe.</returns>
+    /// <returns>Null if standard output is no pipe, or its creator has withheld the right to ask.</returns>
     public static WindowsPipe? OfOutput()
     {
-        var output = GetStdHandle(StandardOutput);
-        return GetFileType(output) == PipeType ? new(output) : null;
+        try
+        {
+            var output = Console.OpenStandardOutputHandle();
+            return output is { IsInvalid: false, Type: FileHandleType.Pipe } ? new(output) : null;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
     }
 
     /// <summary>False also if the pipe's creator has withheld the right to ask.</summary>
@@ -32,14 +37,8 @@ internal sealed class WindowsPipe(nint handle)
         return status == DisconnectedStatus || (status == 0 && fields[StateField] is Disconnected or Closing);
     }
 
-    [DllImport("kernel32.dll")]
-    private static extern nint GetStdHandle(int stream);
-
-    [DllImport("kernel32.dll")]
-    private static extern int GetFileType(nint file);
-
     /// <param name="outcome">An IO_STATUS_BLOCK.</param>
     [DllImport("ntdll.dll")]
     private static extern uint NtQueryInformationFile(
-        nint file, [Out] nint[] outcome, [Out] int[] information, int size, int kind);
+        SafeFileHandle file, [Out] nint[] outcome, [Out] int[] information, int size, int kind);
 }

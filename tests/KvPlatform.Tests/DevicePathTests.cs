@@ -3,12 +3,10 @@ namespace KvPlatform.Tests;
 public sealed class DevicePathTests
 {
     [Theory]
-    [InlineData("/dev/null", true)]
     [InlineData("/dev/fd/3", true)]
     [InlineData("/dev/shm/export.jsonl", false)]
-    [InlineData("/devices/export.jsonl", false)]
-    public void A_device_of_Unix_is_known_by_its_folder(string path, bool isDevice) =>
-        Assert.Equal(isDevice, DevicePath.IsOfUnix(path));
+    public void A_descriptor_is_known_by_its_folder(string path, bool isDescriptor) =>
+        Assert.Equal(isDescriptor, DevicePath.IsDescriptor(path));
 
     [Theory]
     [InlineData(@"\\.\NUL", true)]

@@ -23,6 +23,19 @@ public sealed class FileLinksTests : IDisposable
     }
 
     [Fact]
+    public void A_hard_link_is_made_or_declined_unless_the_file_is_gone()
+    {
+        File.WriteAllText(Original, "kept");
+
+        Assert.False(FileLinks.TryHardLink(Original, Path.Combine(_folder, "missing", "link")));
+        Assert.True(FileLinks.TryHardLink(Original, Link));
+        File.Delete(Original);
+
+        Assert.Equal("kept", File.ReadAllText(Link));
+        Assert.Throws<FileNotFoundException>(() => FileLinks.TryHardLink(Original, Link + "2"));
+    }
+
+    [Fact]
     public void A_file_that_is_gone_cannot_be_held()
     {
         using var links = new FileLinks();

@@ -1,7 +1,7 @@
 namespace Akka.Kv.Client.Backups;
 
 /// <summary>What a watch delivers to a follower, which keeps a snapshot and the changes since.</summary>
-internal abstract record BackupEvent
+internal closed record BackupEvent
 {
     private BackupEvent()
     {

@@ -49,8 +49,8 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     public TimeSpan GoneBy => ring.Clock.Now + options.Duration + (_strays > 0 ? LongestDelay : TimeSpan.Zero);
 
     /// <summary>A slow ring gets more than a share, or no write would ever be confirmed. Two writes must fit.</summary>
-    public TimeSpan PerAttempt =>
-        Min(ring.Timeouts.Attempt, _latency * 2 > Share ? Min(_latency * 2, options.Validity / 2) : Share);
+    public TimeSpan PerAttempt => TimeSpan.Min(
+        ring.Timeouts.Attempt, _latency * 2 > Share ? TimeSpan.Min(_latency * 2, options.Validity / 2) : Share);
 
     /// <summary>A renewal has time for two nodes that hang, and then for one that answers.</summary>
     private TimeSpan Share => (options.Validity - options.Interval) / 3;
@@ -88,7 +88,7 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     /// <param name="via">The contender's client, or its stand-in.</param>
     public async Task RemoveAsync(Ring via, bool isUrgent)
     {
-        var deadline = DeadlineAt(via.Clock.Now + Min(via.Timeouts.Call, options.Duration), isUrgent);
+        var deadline = DeadlineAt(via.Clock.Now + TimeSpan.Min(via.Timeouts.Call, options.Duration), isUrgent);
         var haveStraysEnded = ring.Clock.Now > _straysUntil;
         if (_version is null && _strays > 0)
             await ReadAsync(via, deadline, CancellationToken.None).ConfigureAwait(false);
@@ -103,8 +103,6 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
         if (haveStraysEnded)
             _strays = 0;
     }
-
-    private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
 
     private Deadline DeadlineAt(TimeSpan until, bool isUrgent) =>
         new(until, PerAttempt) { IsUrgent = isUrgent, IsOfLease = true };
@@ -122,7 +120,7 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
             var strays = _strays;
             var written = await WriteAsync(ring, Value, deadline, cutsWrite).ConfigureAwait(false);
             var took = ring.Clock.Now - startedAt;
-            _latency = isRenewal ? Min(_latency, took) : took;
+            _latency = isRenewal ? TimeSpan.Min(_latency, took) : took;
             deadline = deadline with { PerAttempt = PerAttempt };
             // The wait behind a burst may have used up the call's time, and most of the lease's.
             if (hasQueued && strays == _strays)

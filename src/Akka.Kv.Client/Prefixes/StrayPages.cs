@@ -22,7 +22,7 @@ internal sealed class StrayPages(Clock clock)
     }
 
     public void LoseLast() => _latestLost =
-        new(Later(_latestLost.Intended, _last.Intended), Math.Max(_latestLost.NotAfter, _last.NotAfter));
+        new(TimeSpan.Max(_latestLost.Intended, _last.Intended), Math.Max(_latestLost.NotAfter, _last.NotAfter));
 
     public void Answered(Node node) => _informant = node;
 
@@ -37,10 +37,8 @@ internal sealed class StrayPages(Clock clock)
         var intended = _latestLost.Intended - clock.Now;
         return _informant is null
             ? intended
-            : Later(intended, BatchExpiry.TimeUntil(_latestLost.NotAfter, _informant, clock.Provider));
+            : TimeSpan.Max(intended, BatchExpiry.TimeUntil(_latestLost.NotAfter, _informant, clock.Provider));
     }
-
-    private static TimeSpan Later(TimeSpan a, TimeSpan b) => a > b ? a : b;
 
     /// <param name="Intended">By the client's monotonic clock.</param>
     /// <param name="NotAfter">What the node was told.</param>

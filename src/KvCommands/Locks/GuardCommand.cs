@@ -54,7 +54,6 @@ internal static class GuardCommand
     {
         // The signals of a console or a service manager reach this process too, and are the command's business.
         using var ignored = new EndSignals();
-        ProcessScope.LeaveProcessGroup();
         using var orders = new StreamReader(Console.OpenStandardInput());
         using (var output = new Output())
             output.WriteLine(Ready);

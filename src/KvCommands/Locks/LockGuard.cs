@@ -22,6 +22,7 @@ internal sealed class LockGuard : IDisposable
         var start = new ProcessStartInfo(words[0], [.. words[1..], GuardCommand.Name]);
         start.RedirectStandardInput = start.RedirectStandardOutput = true;
         start.StandardInputEncoding = start.StandardOutputEncoding = Encoding.ASCII;
+        ProcessScope.Detach(start);
         RingNaming.RemoveApiKeys(start.Environment);
         // A runtime that is killed would leave the files of its debugger behind.
         start.Environment["DOTNET_EnableDiagnostics"] = "0";

@@ -1,3 +1,4 @@
+using System.Net.Mime;
 using System.Reflection;
 
 namespace KvHttp.Reports;
@@ -13,15 +14,10 @@ internal static class WebFiles
         from name in Home.GetManifestResourceNames()
         select (name == Page ? "/" : "/" + name, new WebFile(ContentType(name), Read(name)));
 
-    private static string ContentType(string name) => Path.GetExtension(name) switch
-    {
-        ".html" => "text/html" + ContentTypes.InUtf8,
-        ".css" => "text/css" + ContentTypes.InUtf8,
-        ".js" => "text/javascript" + ContentTypes.InUtf8,
-        ".json" => ContentTypes.Json,
-        ".svg" => "image/svg+xml" + ContentTypes.InUtf8,
-        _ => throw new InvalidOperationException($"the embedded file {name} has no known media type"),
-    };
+    /// <summary>All the files are text.</summary>
+    private static string ContentType(string name) => MediaTypeMap.GetMediaType(name) is { } type
+        ? type + ContentTypes.InUtf8
+        : throw new InvalidOperationException($"the embedded file {name} has no known media type");
 
     private static byte[] Read(string name)
     {

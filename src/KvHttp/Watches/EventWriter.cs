@@ -49,7 +49,6 @@ internal sealed class EventWriter(IBufferWriter<byte> body, WatchQuery query)
         WatchPut => ("put", null),
         WatchDelete => ("delete", null),
         WatchSynced synced => ("synced", synced.Token),
-        _ => throw new InvalidOperationException($"{change.GetType().Name} is not a known event"),
     };
 
     private void WriteData(Utf8JsonWriter json, WatchEvent change)

@@ -1,7 +1,7 @@
 namespace KvMessages.Admin;
 
 /// <summary>A request for a report. HTTP listeners, the command line and other nodes send them.</summary>
-public abstract record AdminRequest;
+public closed record AdminRequest;
 
 /// <summary>Asks a node for its <see cref="NodeReport"/>. Nodes also send it to each other.</summary>
 public sealed record DescribeNode : AdminRequest

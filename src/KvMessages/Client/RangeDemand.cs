@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace KvMessages.Client;
 
 /// <summary>What the reader of a range tells its stream.</summary>
-public abstract record RangeDemand : INoSerializationVerificationNeeded;
+public closed record RangeDemand : INoSerializationVerificationNeeded;
 
 /// <summary>
 /// Asks for the next chunk once the previous one is sent. The answer is a <see cref="RangeChunk"/>, or says why the

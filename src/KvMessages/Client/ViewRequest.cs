@@ -4,7 +4,7 @@ namespace KvMessages.Client;
 /// Opens, renews or closes a view: a cut between transactions, through which a prefix can be listed. Besides its own
 /// replies it may get <see cref="Unavailable"/> or <see cref="NotEnoughReplicas"/>. Each may be repeated.
 /// </summary>
-internal abstract record ViewRequest(TimeSpan Timeout) : ClientRequest(HiddenKeys.Views, default, Timeout)
+internal closed record ViewRequest(TimeSpan Timeout) : ClientRequest(HiddenKeys.Views, default, Timeout)
 {
     /// <summary>
     /// How many views of one <see cref="ViewRank"/> may cover a key, since each costs a transaction an image of it.

@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace KvMessages.Client;
 
 /// <summary>What a client says about its open watch.</summary>
-public abstract record WatchDemand : INoSerializationVerificationNeeded;
+public closed record WatchDemand : INoSerializationVerificationNeeded;
 
 /// <summary>
 /// Asks <see cref="WatchEvents.Stream"/> for more, once the previous events are sent. The sender gets one reply within

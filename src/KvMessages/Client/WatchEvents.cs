@@ -8,7 +8,7 @@ namespace KvMessages.Client;
 /// <param name="Stream">Whom to ask for more.</param>
 public sealed record WatchEvents(IReadOnlyList<WatchEvent> Events, IActorRef Stream) : ClientReply(0, 0);
 
-public abstract record WatchEvent;
+public closed record WatchEvent;
 
 /// <summary>
 /// The client drops its copy and its token. A <see cref="WatchPut"/> for each key follows,

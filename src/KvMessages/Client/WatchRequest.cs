@@ -6,7 +6,7 @@ namespace KvMessages.Client;
 /// <see cref="Unavailable"/> and <see cref="NotEnoughReplicas"/> may take the place of any reply, and end it.
 /// </summary>
 /// <param name="Timeout">How long the watch goes on without a majority.</param>
-public abstract record WatchRequest(Key Key, TimeSpan Timeout) : ClientRequest(Key, default, Timeout);
+public closed record WatchRequest(Key Key, TimeSpan Timeout) : ClientRequest(Key, default, Timeout);
 
 /// <summary>
 /// A long poll. Its one reply is <see cref="Found"/> or <see cref="NotFound"/> as soon as the key differs from

@@ -2,7 +2,7 @@ namespace KvMessages.Peer;
 
 /// <summary>Messages between a node that has just started and the nodes that keep hints for it.</summary>
 /// <param name="Node">The sender, as <c>host:port</c>.</param>
-public abstract record HintMessage(string Node);
+public closed record HintMessage(string Node);
 
 /// <summary>The sender has started and asks for its hints now. The answer is <see cref="HintsDelivered"/>.</summary>
 public sealed record HintsPlease(string Node) : HintMessage(Node)

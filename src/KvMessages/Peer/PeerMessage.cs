@@ -3,7 +3,7 @@ namespace KvMessages.Peer;
 /// <summary>What nodes tell each other about themselves.</summary>
 /// <param name="Node">Where the sender's remoting listens, as <c>host:port</c>: its name in the ring.</param>
 /// <param name="Incarnation">Different in every run of that node; a new one means that it was restarted.</param>
-public abstract record PeerMessage(string Node, ulong Incarnation)
+public closed record PeerMessage(string Node, ulong Incarnation)
 {
     /// <summary>The sender's <see cref="PeerProtocol"/>. Only probes and their answers carry it.</summary>
     internal uint Protocol { get; init; } = PeerProtocol.Current;

@@ -2,7 +2,7 @@ namespace KvMessages.Peer;
 
 /// <summary>What the gossipers of two nodes tell each other.</summary>
 /// <param name="Node">Where the sender's remoting listens, as <c>host:port</c>: its name in the ring.</param>
-public abstract record RingMessage(string Node)
+public closed record RingMessage(string Node)
 {
     /// <summary>The sender's <see cref="PeerProtocol"/>.</summary>
     internal uint Protocol { get; init; } = PeerProtocol.Current;

@@ -3,7 +3,7 @@ using KvMessages.Admin;
 namespace KvMessages.Repair;
 
 /// <summary>The answer to a <see cref="TreeRequest"/>.</summary>
-public abstract record TreeReply : ReplicaReply;
+public closed record TreeReply : ReplicaReply;
 
 /// <param name="Partitions">In the order of the request.</param>
 /// <param name="Copies">The node's <c>kv.replication.default-from</c>; 1,024 for <c>all</c>.</param>

@@ -1,7 +1,7 @@
 namespace KvMessages.Repair;
 
 /// <summary>A request about a node's hash trees. Each may be answered with <see cref="ReplicaFailed"/>.</summary>
-public abstract record TreeRequest : ReplicaRequest
+public closed record TreeRequest : ReplicaRequest
 {
     private static readonly Key Lowest = Key.FromUtf8([0]);
 

@@ -45,7 +45,7 @@ internal readonly record struct ClusterRank(int Members, string Leader) : ICompa
 }
 
 /// <summary>What a node does next about its cluster membership.</summary>
-internal abstract record ClusterStep;
+internal closed record ClusterStep;
 
 internal sealed record Stay : ClusterStep;
 

@@ -208,7 +208,7 @@ internal sealed class HandoffManager(
 }
 
 /// <summary>The messages with which a <see cref="HandoffManager"/> hands over hints when its node stops.</summary>
-internal abstract record HandoffMessage;
+internal closed record HandoffMessage;
 
 /// <summary>Deliver as much as possible now: the node stops. The answer is <see cref="HandedOver"/>.</summary>
 internal sealed record HandOver : HandoffMessage;

@@ -1,7 +1,7 @@
 namespace KvNode.Hints;
 
 /// <summary>What is asked of a <see cref="HintStore"/>.</summary>
-internal abstract record HintStoreMessage;
+internal closed record HintStoreMessage;
 
 /// <summary>The <see cref="HintBuffer"/> is no longer empty.</summary>
 internal sealed record HintsWaiting : HintStoreMessage;

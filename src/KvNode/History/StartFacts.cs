@@ -4,7 +4,7 @@ using KvNode.Storage;
 namespace KvNode.History;
 
 /// <summary>What one step of a start finds out, for the <see cref="StartChecks"/> and in their order.</summary>
-internal abstract record StartFacts;
+internal closed record StartFacts;
 
 /// <param name="Address">This node's address, here and below.</param>
 /// <param name="Owner">The node that last ran with the folder, if that is known.</param>

@@ -1,7 +1,7 @@
 namespace KvNode.History;
 
 /// <summary>What the <see cref="StartChecks"/> decide, and <see cref="StartGuard"/> carries out.</summary>
-internal abstract record Verdict
+internal closed record Verdict
 {
     /// <summary>These facts give no reason to distrust the data.</summary>
     internal sealed record Serve : Verdict;

@@ -60,7 +60,7 @@ internal sealed class NodeFinder(string system, PeerTls? tls, NameResolver names
         }
     }
 
-    internal abstract record Result;
+    internal closed record Result;
 
     internal sealed record Found(string Node) : Result;
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.IO.Pipes;
 
 namespace KvPlatform.Processes;
@@ -24,10 +25,14 @@ internal sealed class ProcessScope : IDisposable
     private IDisposable? _care;
 
     /// <summary>For the guard, which must run on when a whole process group is stopped or killed.</summary>
-    public static void LeaveProcessGroup()
+    public static void Detach(ProcessStartInfo guard)
     {
-        if (!OperatingSystem.IsWindows())
-            _ = SetSid();
+        // There it would only lose its console.
+        if (OperatingSystem.IsWindows())
+            return;
+        guard.StartDetached = true;
+        // A detached process would report to /dev/null.
+        guard.StandardErrorHandle = Console.OpenStandardErrorHandle();
     }
 
     /// <summary>Whatever this process starts from now on is inside.</summary>
@@ -75,9 +80,6 @@ internal sealed class ProcessScope : IDisposable
     /// starts no process.
     /// </summary>
     private static void CollectStop(int child) => _ = WaitId(ById, child, new byte[128], StoppedOnMacOS | NoHang);
-
-    [DllImport("libc", EntryPoint = "setsid")]
-    private static extern int SetSid();
 
     [DllImport("libc", EntryPoint = "prctl")]
     private static extern int Prctl(int option, nint second, nint third, nint fourth, nint fifth);

@@ -44,17 +44,17 @@ internal static class ProcessTools
     private static string Run(string program, params string[] arguments)
     {
         var start = new ProcessStartInfo(program, arguments);
-        start.RedirectStandardInput = start.RedirectStandardOutput = true;
+        start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.Environment["LC_ALL"] = "C";
         while (true)
         {
-            using var tool = Process.Start(start)!;
-            var output = tool.StandardOutput.ReadToEnd();
-            tool.WaitForExit();
+            var tool = Process.RunAndCaptureText(start);
+            if (tool.StandardError.Length > 0)
+                Console.Error.Write(tool.StandardError);
             // A second Ctrl+C reaches the tool too, and what it has not listed would seem to have ended.
-            if (tool.ExitCode - ExitCode.OfSignal(0)
+            if (tool.ExitStatus.ExitCode - ExitCode.OfSignal(0)
                 is not (EndSignals.Hangup or EndSignals.Interrupt or EndSignals.Quit or EndSignals.Terminate))
-                return output;
+                return tool.StandardOutput;
         }
     }
 

@@ -1,4 +1,6 @@
+using System.ComponentModel;
 using System.Diagnostics;
+using Microsoft.Win32.SafeHandles;
 
 namespace KvPlatform.Processes;
 
@@ -21,7 +23,18 @@ internal sealed class SignalRelay(Process child)
     }
 
     /// <summary>It has no effect on a process that has ended, or that is another user's.</summary>
-    public static void Send(int process, int signal) => _ = Kill(process, signal);
+    public static void Send(int process, int signal)
+    {
+        try
+        {
+            using var handle = SafeProcessHandle.TryOpen(process, out var opened) ? opened : null;
+            handle?.Signal((PosixSignal)signal);
+        }
+        catch (Exception e) when (e is Win32Exception or UnauthorizedAccessException)
+        {
+            // It is another user's. The next look at the processes finds that it has survived.
+        }
+    }
 
     public void PassOn(int signal)
     {
@@ -48,9 +61,6 @@ internal sealed class SignalRelay(Process child)
         _ = Close(terminal);
         return group < 0 ? null : group;
     }
-
-    [DllImport("libc", EntryPoint = "kill")]
-    private static extern int Kill(int process, int signal);
 
     [DllImport("libc", EntryPoint = "signal")]
     private static extern nint SetHandler(int signal, nint handler);

@@ -38,15 +38,17 @@ internal sealed class WindowsFamily(Lineage? lineage) : IProcessFamily, IDisposa
     /// <returns>Null if it has ended, or is another user's.</returns>
     private static Process? Open(int id)
     {
+        if (!Process.TryGetProcessById(id, out var process))
+            return null;
         try
         {
-            var process = Process.GetProcessById(id);
             // While the handle is open, no other process gets the id.
             _ = process.SafeHandle;
             return process;
         }
-        catch (Exception e) when (e is ArgumentException or InvalidOperationException or Win32Exception)
+        catch (Exception e) when (e is InvalidOperationException or Win32Exception)
         {
+            process.Dispose();
             return null;
         }
     }

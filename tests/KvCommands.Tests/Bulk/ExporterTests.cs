@@ -161,6 +161,20 @@ public sealed class ExporterTests : IDisposable
         Assert.Equal(mode, Convert.ToString((int)File.GetUnixFileMode(Target), 8));
     }
 
+    [Theory, OnlyOn(Systems.Unix)]
+    [InlineData("/dev/null", true)]
+    [InlineData("old", false)]
+    [InlineData("missing", false)]
+    public void Only_a_link_to_a_device_is_written_as_a_stream(string destination, bool isStream)
+    {
+        File.WriteAllText(Path.Combine(Path.GetDirectoryName(Target)!, "old"), "");
+        File.CreateSymbolicLink(Target, destination);
+
+        using var stream = StreamTarget.OfDevice(Target, new("", FileFormat.Jsonl));
+
+        Assert.Equal(isStream, stream is not null);
+    }
+
     [Fact]
     public void Two_exports_do_not_share_a_file()
     {

@@ -119,10 +119,6 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         return null;
     }
 
-    private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
-
-    private static TimeSpan Max(TimeSpan a, TimeSpan b) => a > b ? a : b;
-
     private void Refused(Node node, Failure failure, TimeSpan retryAfter)
     {
         var now = ring.Clock.Now;
@@ -136,7 +132,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
 
         _attempts.Refused(node, retryAfter, now);
         // A busy node holds requests, and a write that the deadline cuts off there has an unknown outcome.
-        _reserve = Min(LastAttemptTook * 2, ring.Timeouts.Attempt / 2);
+        _reserve = TimeSpan.Min(LastAttemptTook * 2, ring.Timeouts.Attempt / 2);
         if (ring.BusyWait?.Refused(failure, _refusedSince ??= now, now) is { } left)
             _end.RestartAfterRefusal(now, nextTry: retryAfter + ring.Timeouts.Call, patience: left);
     }
@@ -196,7 +192,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             await WaitAsync(entering, CancellationToken.None);
             var movedAt = uploads?.MovedAt ?? node.ServedAt;
             // The node's requests may themselves be waiting behind the uploads to other nodes.
-            _end.ExcludeTimeInQueue(WaitsForLink ? Max(movedAt, ring.Link.ConfirmedAt) : movedAt, left);
+            _end.ExcludeTimeInQueue(WaitsForLink ? TimeSpan.Max(movedAt, ring.Link.ConfirmedAt) : movedAt, left);
         }
         while (!entering.IsCompleted && Left > TimeSpan.Zero);
 

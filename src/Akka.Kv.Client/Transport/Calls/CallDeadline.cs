@@ -30,7 +30,7 @@ internal sealed class CallDeadline(Clock clock, Deadline first)
     /// <param name="nextTry">The pause that the node has asked for, and a whole timeout after it.</param>
     /// <param name="patience">What is left of the limit of <see cref="BusyWait"/>.</param>
     public void RestartAfterRefusal(TimeSpan refusedAt, TimeSpan nextTry, TimeSpan patience) =>
-        _endsAt = refusedAt + Min(patience, nextTry);
+        _endsAt = refusedAt + TimeSpan.Min(patience, nextTry);
 
     /// <summary>Time in a queue that moves is not counted, unless the call is urgent.</summary>
     /// <param name="movedAt">When the queue last moved.</param>
@@ -48,7 +48,7 @@ internal sealed class CallDeadline(Clock clock, Deadline first)
     public void ExcludeOvertime(TimeSpan took, TimeSpan share, TimeSpan granted)
     {
         if (took > share)
-            _endsAt += Min(took, granted) - share;
+            _endsAt += TimeSpan.Min(took, granted) - share;
     }
 
     /// <summary>An attempt's time behind earlier uploads is not counted, unless the call is urgent.</summary>
@@ -57,6 +57,4 @@ internal sealed class CallDeadline(Clock clock, Deadline first)
         if (!_isUrgent)
             _endsAt += waited;
     }
-
-    private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
 }

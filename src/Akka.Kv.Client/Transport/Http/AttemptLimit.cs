@@ -19,11 +19,7 @@ internal readonly record struct AttemptLimit(TimeSpan Silence, TimeSpan Deadline
     {
         var waited = Waited?.Invoke() ?? TimeSpan.Zero;
         var uncounted = IsDeadlineFixed ? TimeSpan.Zero : waited;
-        var withProgress = Min(Max(waited, heardAt) + Silence, Deadline + uncounted - Reserve);
-        return Max(uncounted + Silence, withProgress);
+        var withProgress = TimeSpan.Min(TimeSpan.Max(waited, heardAt) + Silence, Deadline + uncounted - Reserve);
+        return TimeSpan.Max(uncounted + Silence, withProgress);
     }
-
-    private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
-
-    private static TimeSpan Max(TimeSpan a, TimeSpan b) => a > b ? a : b;
 }

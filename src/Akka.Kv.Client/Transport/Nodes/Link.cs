@@ -43,7 +43,7 @@ internal sealed class Link
             {
                 // Answers come nearly in order, so the search ends within a few places.
                 for (var one = _entry; one is not null && latest < _link.ConfirmedAt; one = one.Previous)
-                    latest = Later(latest, one.Value._confirmedAt);
+                    latest = TimeSpan.Max(latest, one.Value._confirmedAt);
             }
 
             return latest - _sentAt;
@@ -57,7 +57,7 @@ internal sealed class Link
         {
             lock (_link._gate)
             {
-                Volatile.Write(ref _link._confirmedAt, Later(_link.ConfirmedAt, now).Ticks);
+                Volatile.Write(ref _link._confirmedAt, TimeSpan.Max(_link.ConfirmedAt, now).Ticks);
                 PassOn(now);
                 // A small body is overtaken whenever a full link drops one of its packets.
                 if (_upload.Size <= UploadWindow.SmallBody)
@@ -80,12 +80,10 @@ internal sealed class Link
             }
         }
 
-        private static TimeSpan Later(TimeSpan a, TimeSpan b) => a > b ? a : b;
-
         private void PassOn(TimeSpan confirmedAt)
         {
             if (_entry.Next?.Value is { } next)
-                next._confirmedAt = Later(next._confirmedAt, confirmedAt);
+                next._confirmedAt = TimeSpan.Max(next._confirmedAt, confirmedAt);
         }
     }
 }

@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace KvCommands.Bulk.Export;
 
 /// <summary>
@@ -26,10 +28,10 @@ internal sealed class StreamTarget(Stream stream, ExportState start, Task? close
         // Even asking whether a named pipe exists would use up its connection.
         if (DevicePath.IsOfWindows(Path.GetFullPath(path)))
             return new(Open(path), start);
-        if (!File.Exists(path) || (!File.Exists(FileTarget.Resolve(path)) && !IsSystemPath(path)))
+        if (!File.Exists(path) || !TryOpen(path, out var file))
             return null;
-        var file = Open(path);
-        if (!file.CanSeek || IsSystemPath(FileTarget.Resolve(path)))
+        var isRegular = file.CanSeek && file.SafeFileHandle.Type == FileHandleType.RegularFile;
+        if (!isRegular || DevicePath.IsDescriptor(FileTarget.Resolve(path)))
             return new(file, start);
         file.Dispose();
         return null;
@@ -55,7 +57,20 @@ internal sealed class StreamTarget(Stream stream, ExportState start, Task? close
 
     public void Dispose() => stream.Dispose();
 
-    private static bool IsSystemPath(string path) => DevicePath.IsOfUnix(Path.GetFullPath(path));
+    /// <returns>False for a link that leads nowhere.</returns>
+    private static bool TryOpen(string path, [NotNullWhen(true)] out FileStream? file)
+    {
+        try
+        {
+            file = Open(path);
+        }
+        catch (IOException e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            file = null;
+        }
+
+        return file is not null;
+    }
 
     private static FileStream Open(string path) =>
         new(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);

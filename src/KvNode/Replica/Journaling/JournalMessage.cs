@@ -3,7 +3,7 @@ namespace KvNode.Replica.Journaling;
 /// <summary>
 /// Local messages between <see cref="Journal"/>, <see cref="JournalLog"/> and <see cref="StateFlusher"/>.
 /// </summary>
-internal abstract record JournalMessage;
+internal closed record JournalMessage;
 
 /// <summary>The log has replayed its events into the state.</summary>
 internal sealed record LogRecovered(long Entries) : JournalMessage;

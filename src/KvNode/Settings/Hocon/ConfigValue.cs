@@ -1,7 +1,7 @@
 namespace KvNode.Settings.Hocon;
 
 /// <summary>An immutable value of a configuration, with all references resolved.</summary>
-internal abstract record ConfigValue
+internal closed record ConfigValue
 {
     /// <summary>File and line; null = unknown, or a section that only the keys below it name.</summary>
     public string? Place { get; init; }

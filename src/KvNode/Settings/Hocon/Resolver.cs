@@ -72,7 +72,7 @@ internal sealed class Resolver(
         BlankPart blank => new TextValue(blank.Text),
         ReferencePart reference => Follow(reference),
         ListPart list => ListOf(within, list),
-        _ => SectionOf((ObjectPart)part),
+        ObjectPart section => SectionOf(section),
     };
 
     private ListValue ListOf(Definition within, ListPart list)

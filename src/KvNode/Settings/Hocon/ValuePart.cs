@@ -1,7 +1,7 @@
 namespace KvNode.Settings.Hocon;
 
 /// <summary>One of the parts that are side by side in a value.</summary>
-internal abstract record ValuePart;
+internal closed record ValuePart;
 
 internal sealed record TextPart(string Text) : ValuePart;
 

@@ -4,7 +4,7 @@ namespace KvNode.Storage.Errors;
 
 /// <summary>A read that has thrown, in a form that a probe can repeat.</summary>
 /// <param name="Key">Where in the table the read was.</param>
-internal abstract record FailedRead(Key Key)
+internal closed record FailedRead(Key Key)
 {
     /// <summary>Throws whatever the reader throws.</summary>
     public abstract void Repeat(IEntryReader reader);
