@@ -98,7 +98,6 @@ public sealed class NodeHost : IAsyncDisposable
         var config = AkkaLayer.For(settings);
         var setup = RemotingStartup.SetupOf(config, RemotingStartup.TlsOf(config, access, time));
         var system = ActorSystem.Create("kv", setup);
-        _ = NodeStop.Of(system);
         LogTarget.Set(system, loggers);
         return NodeStartup.ContextOf(system, settings, loggers, time).Node;
     }
@@ -124,7 +123,6 @@ public sealed class NodeHost : IAsyncDisposable
                 ? remoting.And(new JournalSetup(segments))
                 : JournalSetup.AddTo(remoting, config, settings.Storage.Fsync, files?.SchemaLock);
             var system = ActorSystem.Create("kv", access is null ? setup : setup.And(access));
-            _ = NodeStop.Of(system);
             system.RegisterOnTermination(storage.Dispose);
             JournalSetup.CloseWith(system);
             LogTarget.Set(system, loggers);

@@ -38,7 +38,6 @@ internal sealed class NodeStop : IExtension
         var config = system.Settings.Config;
         _phaseTimeout = config.GetTimeSpan(Keys + "default-phase-timeout");
         _limit = config.GetTimeSpan(Keys + "phases.actor-system-terminate.timeout");
-        // Capture the task now: it waits only for the termination callbacks that are registered after this read.
         _ended = system.WhenTerminated;
         Ended = Task.WhenAny(_ended, _gaveUp.Task);
     }
@@ -54,7 +53,6 @@ internal sealed class NodeStop : IExtension
     /// <summary>The node stops in order to be started again.</summary>
     public bool IsRestart { get; private set; }
 
-    /// <summary>The first call must precede every <c>RegisterOnTermination</c>.</summary>
     public static NodeStop Of(ActorSystem system) => system.WithExtension<NodeStop, Provider>();
 
     /// <param name="limit">The timeout that the step enforces itself.</param>
