@@ -12,7 +12,7 @@ internal sealed class StrayPages(Clock clock)
     private Expiration _latestLost;
 
     /// <summary>It has served a page, and so told ring time.</summary>
-    private Node? _informant;
+    private Node? _lastAnswering;
 
     /// <returns>The expiry of a request that is about to be sent, in Unix milliseconds.</returns>
     public long Date(Node node, TimeSpan timeout)
@@ -24,7 +24,7 @@ internal sealed class StrayPages(Clock clock)
     public void LoseLast() => _latestLost =
         new(TimeSpan.Max(_latestLost.Intended, _last.Intended), Math.Max(_latestLost.NotAfter, _last.NotAfter));
 
-    public void Answered(Node node) => _informant = node;
+    public void Answered(Node node) => _lastAnswering = node;
 
     /// <summary>
     /// Zero or less if all have expired. The first request to a node is dated by the client's clock, so it lives longer
@@ -35,9 +35,9 @@ internal sealed class StrayPages(Clock clock)
         if (_latestLost == default)
             return TimeSpan.Zero;
         var intended = _latestLost.Intended - clock.Now;
-        return _informant is null
+        return _lastAnswering is null
             ? intended
-            : TimeSpan.Max(intended, BatchExpiry.TimeUntil(_latestLost.NotAfter, _informant, clock.Provider));
+            : TimeSpan.Max(intended, BatchExpiry.TimeUntil(_latestLost.NotAfter, _lastAnswering, clock.Provider));
     }
 
     /// <param name="Intended">By the client's monotonic clock.</param>

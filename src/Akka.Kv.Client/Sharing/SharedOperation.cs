@@ -12,9 +12,9 @@ internal sealed record SharedOperation(SharingQueue Queue, KvOperation Operation
         if (!Queue.HasWholeTime(limit))
             return null;
         var call = new WaitingCall<T>(this, node, limit, Queue.Ring.Clock.Now, read);
-        using (var place = Queue.TakePlaceOrWait(call))
+        using (var permit = Queue.TakePermitOrWait(call))
         {
-            if (place is not null)
+            if (permit is not null)
             {
                 return await Queue.Ring.Sender.SendAsync(node, request, read, limit, cancellationToken)
                     .ConfigureAwait(false);

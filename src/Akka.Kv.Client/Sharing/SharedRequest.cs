@@ -7,9 +7,9 @@ namespace Akka.Kv.Client.Sharing;
 
 /// <summary>One batch that carries an attempt of each of several calls, and ends each when its result comes.</summary>
 /// <param name="calls">Of one kind and one destination, with distinct keys.</param>
-/// <param name="place">Given up at the first result.</param>
+/// <param name="permit">Given up at the first result.</param>
 [SuppressMessage("Design", "CA1001", Justification = "The source has no timer.")]
-internal sealed class SharedRequest(Ring ring, WaitingCall[] calls, IDisposable place)
+internal sealed class SharedRequest(Ring ring, WaitingCall[] calls, IDisposable permit)
 {
     private readonly CancellationTokenSource _unwanted = new();
     private readonly WriteTicket _ticket = new(isEmpty: false);
@@ -61,7 +61,7 @@ internal sealed class SharedRequest(Ring ring, WaitingCall[] calls, IDisposable 
         }
         finally
         {
-            place.Dispose();
+            permit.Dispose();
         }
     }
 
@@ -122,7 +122,7 @@ internal sealed class SharedRequest(Ring ring, WaitingCall[] calls, IDisposable 
         if (_results++ == 0)
         {
             BatchExpiry.ReadClock(answer, ring.Clock.Provider);
-            place.Dispose();
+            permit.Dispose();
         }
 
         if (calls.ElementAtOrDefault(index) is not { } call || call.Operation.Key != result.Key)

@@ -3,19 +3,19 @@ using Akka.Kv.Client.Transport.Http;
 namespace Akka.Kv.Client.Sharing;
 
 /// <summary>
-/// The places for one kind of request, and the calls that wait for one. When a place is free, all of them leave.
+/// The permits for one kind of request, and the calls that wait for one. When a permit is free, all of them leave.
 /// <c>docs/design/sharing.md</c> has the rules.
 /// </summary>
 /// <param name="fresh">The limits of a call of this kind that starts now.</param>
 internal sealed class SharingQueue(Ring ring, Deadline fresh)
 {
     /// <summary>With one, the node idles between two requests. With more, the batches get small.</summary>
-    private const int PlaceCount = 2;
+    private const int PermitCount = 2;
 
     /// <summary>A node starts this many operations of a batch at once, however slow some of them are.</summary>
     private const int MaxCalls = 32;
 
-    /// <summary>How long a request keeps its place without an answer, and so the longest wait of a call.</summary>
+    /// <summary>How long a request keeps its permit without an answer, and so the longest wait of a call.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromMilliseconds(10);
 
     private readonly TimeSpan _wholeTime = TimeSpan.FromTicks(
@@ -24,7 +24,7 @@ internal sealed class SharingQueue(Ring ring, Deadline fresh)
     private readonly Lock _gate = new();
 
     /// <summary>Oldest first.</summary>
-    private readonly List<Place> _taken = [];
+    private readonly List<Permit> _taken = [];
 
     private readonly List<WaitingCall> _waiting = [];
 
@@ -50,45 +50,45 @@ internal sealed class SharingQueue(Ring ring, Deadline fresh)
         }
     }
 
-    /// <returns>The place for the call's own request; null if the call now waits.</returns>
-    public IDisposable? TakePlaceOrWait(WaitingCall call)
+    /// <returns>The permit for the call's own request; null if the call now waits.</returns>
+    public IDisposable? TakePermitOrWait(WaitingCall call)
     {
         lock (_gate)
         {
             var now = ring.Clock.Now;
-            var hasFreePlace = HasFreePlace(now);
-            if (hasFreePlace && _waiting.Count == 0)
-                return TakePlace(now);
+            var hasFreePermit = HasFreePermit(now);
+            if (hasFreePermit && _waiting.Count == 0)
+                return TakePermit(now);
             _waiting.Add(call);
             if (_invitation.Room == 0 && _waiting.Count % MaxCalls == 1)
                 _invitation = (call.Destination.Node, MaxCalls - 1);
-            if (hasFreePlace)
+            if (hasFreePermit)
                 SendWaiting(now);
             else
-                _expiry ??= WakeAfter(_taken[^PlaceCount].TakenAt + MaxWait - now);
+                _expiry ??= WakeAfter(_taken[^PermitCount].TakenAt + MaxWait - now);
             return null;
         }
     }
 
-    private bool HasFreePlace(TimeSpan now)
+    private bool HasFreePermit(TimeSpan now)
     {
         while (_taken is [var oldest, ..] && now - oldest.TakenAt >= MaxWait)
             _taken.RemoveAt(0);
-        return _taken.Count < PlaceCount;
+        return _taken.Count < PermitCount;
     }
 
-    private Place TakePlace(TimeSpan now)
+    private Permit TakePermit(TimeSpan now)
     {
         _taken.Add(new(this, now));
         return _taken[^1];
     }
 
-    private void Free(Place place)
+    private void Free(Permit permit)
     {
         lock (_gate)
         {
             var now = ring.Clock.Now;
-            if (_taken.Remove(place) && _waiting.Count > 0 && HasFreePlace(now))
+            if (_taken.Remove(permit) && _waiting.Count > 0 && HasFreePermit(now))
                 SendWaiting(now);
         }
     }
@@ -96,7 +96,7 @@ internal sealed class SharingQueue(Ring ring, Deadline fresh)
     private ITimer WakeAfter(TimeSpan wait) =>
         ring.Clock.Provider.CreateTimer(_ => Wake(), null, wait, Timeout.InfiniteTimeSpan);
 
-    /// <summary>It does not look at the places, since a timer may fire a little early.</summary>
+    /// <summary>It does not look at the permits, since a timer may fire a little early.</summary>
     private void Wake()
     {
         lock (_gate)
@@ -112,7 +112,7 @@ internal sealed class SharingQueue(Ring ring, Deadline fresh)
                 if (company is [var lone])
                     lone.SendAlone();
                 else
-                    new SharedRequest(ring, company, TakePlace(now)).Start();
+                    new SharedRequest(ring, company, TakePermit(now)).Start();
             }
         }
 
@@ -136,7 +136,7 @@ internal sealed class SharingQueue(Ring ring, Deadline fresh)
     }
 
     /// <summary>Disposing of it frees it, unless it is free already.</summary>
-    private sealed class Place(SharingQueue queue, TimeSpan takenAt) : IDisposable
+    private sealed class Permit(SharingQueue queue, TimeSpan takenAt) : IDisposable
     {
         public TimeSpan TakenAt => takenAt;
 

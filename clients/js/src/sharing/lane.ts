@@ -6,8 +6,8 @@ import type { Node } from '../transport/node.js';
 import { type Member, SharedRequest, type SharingContext } from './shared-request.js';
 
 /** One would leave the node idle between requests, and more would make the batches small. */
-const PLACES = 2;
-/** A request gives up its place after this many milliseconds, so that a slow one delays no other call for longer. */
+const PERMITS = 2;
+/** A request gives up its permit after this many milliseconds, so that a slow one delays no other call for longer. */
 const LONGEST_HOLD = 10;
 /** A node starts this many operations of a batch at once, however slow some of them are. */
 const MAX_CALLS = 32;
@@ -16,7 +16,7 @@ const MAX_CALLS = 32;
 export class Lane {
   readonly #context: SharingContext;
   /** The oldest comes first. */
-  readonly #places = new Set<{ heldUntil: number }>();
+  readonly #permits = new Set<{ heldUntil: number }>();
   readonly #waiting = new Set<Member>();
   #timer?: NodeJS.Timeout;
   #turn = 0;
@@ -38,7 +38,7 @@ export class Lane {
 
   /** Like the sending of an ordinary request, it never rejects. */
   send<T>(transfer: Transfer<T>, operation: BatchOperation): Promise<T | KvError> {
-    if (this.#waiting.size === 0 && this.#untilFree() === 0) return this.#sendInPlace(transfer);
+    if (this.#waiting.size === 0 && this.#untilFree() === 0) return this.#sendWithPermit(transfer);
     return new Promise((resolve) => {
       const member = { transfer, operation, end: resolve as Member['end'] };
       this.#waiting.add(member);
@@ -50,22 +50,22 @@ export class Lane {
     });
   }
 
-  /** Returns the time until a place is free, at the latest. */
+  /** Returns the time until a permit is free, at the latest. */
   #untilFree(): number {
     const now = performance.now();
-    for (const place of this.#places) {
-      if (place.heldUntil > now) return this.#places.size < PLACES ? 0 : place.heldUntil - now;
-      this.#places.delete(place);
+    for (const permit of this.#permits) {
+      if (permit.heldUntil > now) return this.#permits.size < PERMITS ? 0 : permit.heldUntil - now;
+      this.#permits.delete(permit);
     }
     return 0;
   }
 
-  async #sendInPlace<T>(transfer: Transfer<T>): Promise<T | KvError> {
-    const place = { heldUntil: performance.now() + LONGEST_HOLD };
-    this.#places.add(place);
+  async #sendWithPermit<T>(transfer: Transfer<T>): Promise<T | KvError> {
+    const permit = { heldUntil: performance.now() + LONGEST_HOLD };
+    this.#permits.add(permit);
     this.#callsLeftInTurn = 0;
     const result = await this.#context.send(transfer);
-    this.#places.delete(place);
+    this.#permits.delete(permit);
     this.#leaveWhenFree();
     return result;
   }
@@ -97,7 +97,7 @@ export class Lane {
 
   #sendTogether(node: Node, members: Member[]): void {
     const [first, second] = members;
-    if (second) void new SharedRequest(this.#context, node, members).run((transfer) => this.#sendInPlace(transfer));
+    if (second) void new SharedRequest(this.#context, node, members).run((transfer) => this.#sendWithPermit(transfer));
     else if (first) void this.#context.send(first.transfer).then(first.end);
   }
 }

@@ -35,7 +35,7 @@ function sharingNode(shared = lines, alone = ordinary) {
   return fakeNode((response, request) => (isShared(request) ? shared : alone)(response, request));
 }
 
-/** Its clock stands still, so that no place expires on a busy machine. */
+/** Its clock stands still, so that no permit expires on a busy machine. */
 function clientOf(urls: string | string[], options: KvOptions = {}): Kv {
   const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
   onTestFinished(() => clock.mockRestore());
@@ -136,7 +136,7 @@ test('an answer that has all results, but never ends, is closed', async () => {
   await expect.poll(() => isClosed).toBe(true);
 });
 
-test('closing the client ends the calls that wait for a place', async () => {
+test('closing the client ends the calls that wait for a permit', async () => {
   const node = await fakeNode();
   using kv = clientOf(node.url);
   const calls = Promise.all(keysOf(5).map((key) => kv.put(key, 'v').catch(String)));

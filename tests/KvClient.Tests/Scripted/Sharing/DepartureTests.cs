@@ -38,7 +38,7 @@ public sealed class DepartureTests : IDisposable
     }
 
     [Fact]
-    public async Task Waiting_calls_leave_together_when_an_answer_frees_a_place()
+    public async Task Waiting_calls_leave_together_when_an_answer_frees_a_permit()
     {
         var lone = await _nodes.Occupy(key => _kv.PutAsync(key, "v"));
         var put = _kv.PutAsync("a", "v", TimeSpan.FromMinutes(1));
@@ -58,7 +58,7 @@ public sealed class DepartureTests : IDisposable
     }
 
     [Fact]
-    public async Task Lone_calls_that_hang_lose_their_places()
+    public async Task Lone_calls_that_hang_lose_their_permits()
     {
         await _nodes.Occupy(key => _kv.GetAsync(key));
         var waiting = _kv.GetTextAsync("a");
@@ -72,7 +72,7 @@ public sealed class DepartureTests : IDisposable
     }
 
     [Fact]
-    public async Task The_first_result_frees_the_place_and_no_call_joins_a_request_that_has_left()
+    public async Task The_first_result_frees_the_permit_and_no_call_joins_a_request_that_has_left()
     {
         var lone = await _nodes.Occupy(key => _kv.GetAsync(key));
         var (slow, quick) = (_kv.GetTextAsync("slow"), _kv.GetTextAsync("quick"));

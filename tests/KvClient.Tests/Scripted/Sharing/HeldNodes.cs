@@ -33,7 +33,7 @@ internal sealed class HeldNodes : HttpMessageHandler
         return requests;
     }
 
-    /// <summary>Takes both places of a kind with calls that leave alone.</summary>
+    /// <summary>Takes both permits of a kind with calls that leave alone.</summary>
     public async Task<HeldRequest[]> Occupy(Func<string, Task> call)
     {
         _ = call("lone1");
@@ -42,7 +42,7 @@ internal sealed class HeldNodes : HttpMessageHandler
         return [first, await Next()];
     }
 
-    /// <summary>Lets the places expire.</summary>
+    /// <summary>Lets the permits expire.</summary>
     public void Expire() => Time.Advance(TimeSpan.FromMilliseconds(10));
 
     protected override async Task<HttpResponseMessage> SendAsync(

@@ -232,7 +232,7 @@ public sealed class OutcomeTests : IDisposable
 
     private Task<KvVersion> Put(string key) => _kv.PutAsync(key, "v");
 
-    /// <summary>No time passes, and the calls that took the places have ended.</summary>
+    /// <summary>No time passes, and the calls that took the permits have ended.</summary>
     private async Task<(Task<T>[] Calls, HeldRequest Batch)> Share<T>(Func<string, Task<T>> call)
     {
         List<Task> early = [];
