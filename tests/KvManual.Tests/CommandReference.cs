@@ -8,7 +8,7 @@ namespace KvManual.Tests;
 internal static class CommandReference
 {
     /// <summary>An option that this many commands have in common is described once.</summary>
-    private const int SharedFrom = 5;
+    private const int SharedFrom = 4;
 
     /// <summary>A section for each command that runs, and one for the shared options.</summary>
     public static string Of(string program, IEnumerable<Command> roots)
@@ -18,7 +18,7 @@ internal static class CommandReference
             .CountBy(option => option)
             .Where(uses => uses.Value >= SharedFrom)
             .Select(uses => uses.Key)
-            .DistinctBy(option => option.Name)
+            .OrderBy(option => option.Name, StringComparer.Ordinal)
             .ToList();
         var areUniversal = commands.All(one => !shared.Except(OptionsOf(one.Command)).Any());
         var sections = commands.SelectMany(one => Section(one.Path, one.Command, shared, namesShared: !areUniversal));
@@ -41,9 +41,20 @@ internal static class CommandReference
         Parameter[] own = [.. ArgumentsOf(command), .. OptionsOf(command).Except(shared)];
         if (own.Length > 0)
             yield return Table(own);
-        var others = OptionsOf(command).Intersect(shared).Select(option => Markdown.Code(option.Name)).ToList();
+        var others = OptionsOf(command).Intersect(shared).Select(option => Mention(option, shared)).ToList();
         if (namesShared && others.Count > 0)
             yield return $"[Shared options](#shared-options): {string.Join(", ", others)}.";
+    }
+
+    /// <summary>Shared options of the same name are told apart by their defaults.</summary>
+    private static string Mention(Parameter option, List<Parameter> shared)
+    {
+        if (!shared.Exists(other => other != option && other.Name == option.Name))
+            return Markdown.Code(option.Name);
+        var start = option.Meaning.LastIndexOf("[default: ", StringComparison.Ordinal);
+        return start >= 0
+            ? $"{Markdown.Code(option.Name)} {Markdown.Text(option.Meaning[start..])}"
+            : throw new InvalidOperationException($"several shared options are named '{option.Name}': reword one");
     }
 
     private static IEnumerable<Parameter> ArgumentsOf(Command command) =>
