@@ -44,10 +44,12 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
     [Fact, Needs(Need.Bubblewrap, Need.Jq)]
     public async Task SIGTERM_ends_a_follower_that_is_process_1_of_its_container()
     {
+        // The shell stays, since bwrap dies with the thread that has started it, and ours belongs to the pool.
         using var follower = _shell.Start(
             """
-            exec bwrap --unshare-pid --as-pid-1 --die-with-parent --dev-bind / / --proc /proc --info-fd 3 \
+            bwrap --unshare-pid --as-pid-1 --die-with-parent --dev-bind / / --proc /proc --info-fd 3 \
                 akka-kv snapshot follow place --prefix first/ 3> sandbox.json
+            exit $?
             """);
         await Shell.Says(follower, "Reached the point");
 
@@ -58,25 +60,39 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
         Assert.Contains("Terminated.", follower.Output);
     }
 
-    [Fact, Needs(Need.ShellTools)]
-    public async Task A_cancelled_restore_is_resumed_and_a_second_one_is_refused()
+    [Theory, Needs(Need.ShellTools)]
+    [InlineData(false, @"Resuming after .*earlier\.")]
+    [InlineData(true, @"both sides of the interruption\. Starting over\..*Restored 5,200 entries[^\n]*")]
+    public async Task A_cancelled_restore_is_resumed_and_a_second_one_is_refused(
+        bool hasTransactions, string resumed)
     {
-        await _shell.Run(
+        using var own = await Cluster.Start(1);
+        using var shell = new Shell(own[0].Url);
+        if (hasTransactions)
+        {
+            await shell.Run(
+                """
+                echo '{"operations":[{"op":"put","key":"t","text":"1"},{"op":"put","key":"u","text":"1"}]}' |
+                  akka-kv transaction --timeout 1m
+                """);
+        }
+
+        await shell.Run(
             """
             seq 5200 | sed 's|.*|{"key":"cancelled/&","value":"&"}|' | akka-kv import --timeout 1m
             akka-kv snapshot save place --prefix cancelled/ --timeout 1m
             akka-kv delete cancelled/999
             """);
         // After the two listings and more batches than run at once, so the first one is recorded.
-        using var wire = new Tripwire([ring.Cluster[0]], bytes: 400_000);
-        using var restore = _shell.Start(
+        using var wire = new Tripwire([own[0]], bytes: 400_000);
+        using var restore = shell.Start(
             $"exec akka-kv snapshot restore place --overwrite --url {wire.Urls} --timeout 3m");
         await wire.Tripped.WaitAsync(Shell.Limit);
         restore.Send(Signal.Terminate);
         await restore.WaitForExit(Shell.Limit);
 
         Assert.Contains("repeat the command with --resume", restore.Output);
-        Assert.Matches(@"(?s)Resuming after .*earlier\.\n999.*already has.*\n1 akka-kv place$", await _shell.Run(
+        Assert.Matches($@"(?s){resumed}\n999.*already has.*\n1 akka-kv place$", await shell.Run(
             """
             akka-kv snapshot restore place --overwrite --resume --timeout 21s
             akka-kv get cancelled/999
