@@ -32,7 +32,8 @@ internal static class InputFormats
     /// <exception cref="InvalidDataException">It is in none of the formats.</exception>
     public static FileFormat Detect(InputText text)
     {
-        if (Has(@"\A\s*\{\s*""(header|kvs)""\s*:"))
+        // With sorted fields, 'count' comes first.
+        if (Has(@"\A\s*\{(\s*""(count|more)""\s*:[^,{}]*,)*\s*""(header|kvs)""\s*:"))
             return FileFormat.Etcd;
         if (Has(@"\A\s*\[\s*[\]{]"))
             return FileFormat.Consul;
