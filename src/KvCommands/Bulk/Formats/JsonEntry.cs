@@ -6,8 +6,9 @@ internal static class JsonEntry
     /// <summary>The version is dropped: the ring gives each put a new one.</summary>
     private static readonly string[] Known = ["key", "value", "valuebase64", "text", "expiresat", "version"];
 
+    /// <param name="mayBeOfRange">False if the rest of the input shows that it has another source.</param>
     /// <exception cref="FormatException">It is no entry; the message says why.</exception>
-    public static Item Parse(Location location, JsonMembers members, ValueForm form)
+    public static Item Parse(Location location, JsonMembers members, ValueForm form, bool mayBeOfRange)
     {
         // Ignoring a field would lose a misspelled expiry, or take another program's Base64 for text.
         if (members.Names.FirstOrDefault(name => !IsKnown(name, members)) is { } unknown)
@@ -24,18 +25,21 @@ internal static class JsonEntry
             "value" when form == ValueForm.Text => members.Bytes("value")!,
             var name => Cells.FromBase64(members.Text(name)!, "value"),
         };
-        var isOfRange = form == ValueForm.Base64 && IsOfRange(members);
+        var isOfRange = mayBeOfRange && HasFieldsOfRange(members);
         return new(location, key, value, ExpiryIn(members))
         {
             HasValue = true,
-            Loss = isOfRange ? "came from a range, which shows no expiry, and will not expire" : null,
+            Loss = isOfRange ? "may come from a range, which shows no expiry, and will not expire" : null,
             LosesExpiry = isOfRange,
         };
     }
 
-    /// <summary>Listings, batches and watches show an expiry, and write the version before the value.</summary>
-    private static bool IsOfRange(JsonMembers members) =>
-        members.Names.ToArray() is ["key", "value" or "text", "version"] && ValueFormChoice.HasVersion(members);
+    /// <summary>
+    /// An entry of a listing or watch has the same fields if it never expires. Their order proves nothing, since jq
+    /// changes it.
+    /// </summary>
+    private static bool HasFieldsOfRange(JsonMembers members) => ValueFormChoice.HasVersion(members)
+        && members.Names.Where(members.Has).All(name => name is "key" or "value" or "text" or "version");
 
     private static bool IsKnown(string name, JsonMembers members) =>
         Known.Contains(name) || (name is "size" or "status" && ValueFormChoice.HasVersion(members));

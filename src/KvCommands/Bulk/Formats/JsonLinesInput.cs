@@ -7,6 +7,11 @@ internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<str
 {
     private readonly ValueFormChoice _choice = new(Preview(text.Head));
     private readonly Lazy<string?> _layoutAdvice = new(() => JsonLayout.AdviceOn(text));
+
+    /// <summary>Whether one of the first lines has an expiry of the HTTP API, which no range writes.</summary>
+    private readonly Lazy<bool> _showsExpiry =
+        new(() => Preview(text.Head).Any(line => line["expiresAt"].ValueKind == JsonValueKind.Number));
+
     private bool _hasMorePages;
 
     public IEnumerable<Item> Items()
@@ -42,9 +47,10 @@ internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<str
             if (IsPage(members))
                 return EntriesOf(location, members);
             var chosen = form ?? _choice.For(location, members);
+            var mayBeOfRange = chosen == ValueForm.Base64 && !_showsExpiry.Value;
             return ValueFormChoice.IsSummary(members)
                 ? []
-                : [Item.Parse(location, () => JsonEntry.Parse(location, members, chosen))];
+                : [Item.Parse(location, () => JsonEntry.Parse(location, members, chosen, mayBeOfRange))];
         }
         catch (FormatException e)
         {
@@ -65,7 +71,8 @@ internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<str
         return [.. page["entries"].EnumerateArray().Select((entry, index) =>
         {
             var location = line with { Entry = index + 1 };
-            return Item.Parse(location, () => JsonEntry.Parse(location, new(entry), ValueForm.Base64));
+            return Item.Parse(
+                location, () => JsonEntry.Parse(location, new(entry), ValueForm.Base64, mayBeOfRange: false));
         })];
     }
 
