@@ -12,6 +12,8 @@ public sealed class CsvQuotingTests
     [InlineData(@"b\',1")]
     [InlineData(@"b,'{\'x\': 1, \'y\': 2}'")]
     [InlineData(@"b,'long, 5\''")]
+    [InlineData(@"b,'5\', 6\''")]
+    [InlineData("b,'line\\\nsay \\'hi\\''")]
     public void It_is_refused_before_the_first_entry_wherever_a_file_or_the_start_of_a_pipe_shows_it(string row)
     {
         foreach (var (before, isPipe) in new[] { (20_000, false), (2, true) })
@@ -37,6 +39,9 @@ public sealed class CsvQuotingTests
     [InlineData(@"b,{'say':'\'hi\''}", @"b={'say':'\'hi\''}")]
     [InlineData(@"b,'C:\dir\'", @"b=C:\dir\")]
     [InlineData(@"b,'5\'', or \''x\'''", @"b=5\', or \'x\'")]
+    [InlineData(@"'D:\','C:\dir\'", @"D:\=C:\dir\")]
+    [InlineData("b,'C:\\\nD:\\'", "b=C:\\\nD:\\")]
+    [InlineData(@"b,C:\dir\", @"b=C:\dir\")]
     public void Backslashes_that_belong_to_the_data_stay(string row, string entry)
     {
         foreach (var isPipe in (bool[])[false, true])

@@ -18,6 +18,7 @@ internal sealed class CsvQuoting
 
     private readonly string _delimiter;
     private readonly Regex _valid;
+    private readonly Regex _standard;
     private readonly Regex _spaced;
     private readonly Regex _escapedInBareCell;
     private readonly Regex _validIfEscaped;
@@ -29,18 +30,21 @@ internal sealed class CsvQuoting
         var plain = $"""[^"{delimiter}]*""";
         _delimiter = delimiter;
         _valid = new($@"{start}{cell}\z", RegexOptions.NonBacktracking);
+        var standard = $"""("([^"]|"")*"|{plain})""";
+        _standard = new($@"\A({standard}[{delimiter}])*{standard}\z", RegexOptions.NonBacktracking);
         _spaced = new($"""{start} +["]""", RegexOptions.NonBacktracking);
         _escapedInBareCell = new($"""{start}({plain}\\")+{plain}([{delimiter}]|\z)""", RegexOptions.NonBacktracking);
         var escaped = $"""("([^"\\]|\\.)*"|([^"\\{delimiter}]|\\.)*)""";
-        _validIfEscaped = new($@"\A({escaped}[{delimiter}])*{escaped}(\z|\r|\n)", RegexOptions.NonBacktracking);
+        _validIfEscaped = new(
+            $@"\A({escaped}[{delimiter}])*{escaped}(\z|\r|\n)", RegexOptions.NonBacktracking | RegexOptions.Singleline);
     }
 
     /// <summary>
-    /// Whether a backslash stands before every quote of a cell without quotes around it, or the row is valid only
-    /// if backslashes escape. So JSON with an escaped quote passes, and so does "C:\".
+    /// Whether a backslash stands before every quote of a cell without quotes around it, or the row breaks RFC 4180
+    /// but is valid if backslashes escape. So JSON with an escaped quote passes, and so does "C:\".
     /// </summary>
     public bool HasBackslashes(string raw) => raw.Contains(EscapedQuote, StringComparison.Ordinal)
-        && (_escapedInBareCell.IsMatch(raw) || (!_valid.IsMatch(raw) && _validIfEscaped.IsMatch(raw)));
+        && (_escapedInBareCell.IsMatch(raw) || (!_standard.IsMatch(raw) && _validIfEscaped.IsMatch(raw)));
 
     public string? ProblemIn(string raw) =>
         !raw.Contains('"') || _valid.IsMatch(raw) ? null
