@@ -20,6 +20,13 @@ public sealed record KvCondition
     /// </remarks>
     public static KvCondition Timely { get; } = new(needsValue: true, new KvVersion(0)) { IsTimely = true };
 
+    /// <summary><see cref="Absent"/> for a write that fails at once if the key has expired early.</summary>
+    /// <remarks>
+    /// It equals <see cref="Absent"/>, so a mock takes it for that, and a decorator passes it on. The cache's package
+    /// uses it, and may be older than this one: do not rename it.
+    /// </remarks>
+    internal static KvCondition AbsentAtOnce { get; } = new(needsValue: false, null);
+
     internal bool IsTimely { get; private init; }
 
     internal bool NeedsValue { get; }

@@ -116,7 +116,8 @@ internal sealed class Ring : IDisposable
                 break;
             if (failure is null)
                 return value;
-            if (await call.OutwaitAsync(failure).ConfigureAwait(false))
+            if (!ReferenceEquals(request.Condition, KvCondition.AbsentAtOnce)
+                && await call.OutwaitAsync(failure).ConfigureAwait(false))
                 continue;
             if (failure.Kind == FailureKind.Refused)
                 throw failure.AsRefusal();

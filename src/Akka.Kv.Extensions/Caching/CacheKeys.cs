@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Unicode;
+using Utf8 = System.Text.Unicode.Utf8;
 
 namespace Akka.Kv.Extensions.Caching;
 

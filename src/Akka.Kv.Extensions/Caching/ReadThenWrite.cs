@@ -84,7 +84,7 @@ internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? r
         try
         {
             var result = await client
-                .TryPutAsync(key, CacheRecord.Placeholder, KvCondition.Absent, PlaceholderTtl)
+                .TryPutAsync(key, CacheRecord.Placeholder, KvCondition.AbsentAtOnce, PlaceholderTtl)
                 .ConfigureAwait(false);
             return result.IsApplied ? result.Version : null;
         }

@@ -1,6 +1,6 @@
 using System.Text;
-using System.Text.Unicode;
 using Microsoft.Extensions.Configuration;
+using Utf8 = System.Text.Unicode.Utf8;
 
 namespace Akka.Kv.Extensions.Configuration;
 

@@ -15,8 +15,8 @@ public class HeldStore : DispatchProxy
     /// <summary>False for a substitute that knows no more of a condition than whether an entry meets it.</summary>
     public bool KnowsTimely { get; set; } = true;
 
-    /// <summary>Refuses each write that needs its key to be absent, as a node may after a jump of the clocks.</summary>
-    public bool DelaysAbsence { get; set; }
+    /// <summary>Gets each write that needs its key to be absent, in place of this store.</summary>
+    public IKvClient? JudgeOfAbsence { get; set; }
 
     public Func<Task> BeforeRead { get; set; } = () => Task.CompletedTask;
 
@@ -60,8 +60,8 @@ public class HeldStore : DispatchProxy
 
     private async Task<KvWriteResult> WriteAsync(string key, byte[]? value, KvCondition? condition)
     {
-        if (DelaysAbsence && condition == KvCondition.Absent)
-            throw new KvUnavailableException("The value has expired early.") { ProblemType = "expired-early" };
+        if (JudgeOfAbsence is not null && condition == KvCondition.Absent)
+            return await JudgeOfAbsence.TryPutAsync(key, value!, condition);
         var before = BeforeWrite(value);
         Interlocked.Increment(ref _writes);
         await before;
