@@ -14,14 +14,15 @@ internal sealed class Succession(ISnapshotStore store, Progress progress)
 
     /// <returns>
     /// The plan without the snapshots that may hold later writes than their successors, or whose changes have added far
-    /// more entries than their successors have.
+    /// more entries than their successors have; but with those of a follower that it has spared for expired values.
     /// </returns>
     /// <exception cref="DamagedSuccessor">Nothing may be pruned.</exception>
     /// <exception cref="InvalidDataException">A file cannot be read for now.</exception>
     public PrunePlan Confirm(IReadOnlyList<StoredSnapshot> snapshots, PrunePlan plan)
     {
-        var (surplus, spared) = (new List<StoredSnapshot>(), plan.Spared.ToList());
         var peaks = new ChainPeaks(store);
+        plan = WithoutDropsByExpiry(snapshots, plan, peaks);
+        var (surplus, spared) = (new List<StoredSnapshot>(), plan.Spared.ToList());
         foreach (var successor in SnapshotRetention.Successors(snapshots, plan))
         {
             var older = plan.Surplus.Where(old => SnapshotRetention.AreOfOneSeries(old, successor)).ToList();
@@ -36,6 +37,32 @@ internal sealed class Succession(ISnapshotStore store, Progress progress)
         }
 
         return plan with { Surplus = surplus, Spared = spared };
+    }
+
+    private static PrunePlan WithoutDropsByExpiry(
+        IReadOnlyList<StoredSnapshot> snapshots, PrunePlan plan, ChainPeaks peaks)
+    {
+        var byExpiry = plan.Spared.ToLookup(drop =>
+            drop.Old is { IsUsable: true, Manifest: { Followed: true, Ring: { } ring } manifest }
+            && SnapshotRetention.NewestFollowed(snapshots, ring, manifest.Prefix) is { } newest
+            && IsDueToExpiry(drop, newest));
+        return plan with
+        {
+            Surplus = [.. plan.Surplus, .. byExpiry[true].Select(drop => drop.Old)],
+            Spared = [.. byExpiry[false]],
+        };
+
+        bool IsDueToExpiry(SharpDrop drop, StoredSnapshot newest)
+        {
+            try
+            {
+                return peaks.IsDueToExpiry(drop, newest);
+            }
+            catch (InvalidDataException e) when (!DamagedSuccessor.IsFailedRead(e))
+            {
+                throw new DamagedSuccessor(newest.Id, e);
+            }
+        }
     }
 
     /// <returns>Those of the older snapshots that the successor replaces.</returns>

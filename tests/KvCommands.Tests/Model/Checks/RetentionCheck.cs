@@ -25,7 +25,7 @@ internal sealed class RetentionCheck(Ledger ledger, SnapshotRetention limits)
             _ when TimeOf(lost) > windowStart => $"{lost} goes, although it is younger than {limits.KeepFor}",
             _ when windowStart is not null && !later.Exists(backup => TimeOf(backup) <= windowStart) =>
                 $"{lost} goes, although it is the last state from before the window",
-            _ when IsBeforeDrop(own.MaxBy(backup => backup.Entries.Count)!) =>
+            _ when own.Exists(backup => IsBeforeDrop(backup, now)) =>
                 $"{lost} goes, although a sharp drop has followed",
             { IsFollowed: false } when later.Count < limits.Keep => $"{lost} goes, although it is among the newest",
             _ => null,
@@ -35,7 +35,11 @@ internal sealed class RetentionCheck(Ledger ledger, SnapshotRetention limits)
     private static DateTimeOffset TimeOf(Backup backup) => backup.Point ?? backup.CompleteUntil;
 
     /// <summary>Any of the later snapshots may have been the newest when the command made its plan.</summary>
-    private bool IsBeforeDrop(Backup fullest) => ledger.All
-        .Where(backup => backup.IsFollowed == fullest.IsFollowed && string.CompareOrdinal(backup.Id, fullest.Id) > 0)
-        .All(backup => fullest.Entries.Count > 2 * backup.Entries.Count);
+    private bool IsBeforeDrop(Backup old, DateTimeOffset now)
+    {
+        var entries = old.Entries.Values.Count(held => !(old.IsFollowed && held.ExpiresAt <= now));
+        return ledger.All
+            .Where(backup => backup.IsFollowed == old.IsFollowed && string.CompareOrdinal(backup.Id, old.Id) > 0)
+            .All(backup => entries > 2 * backup.Entries.Count);
+    }
 }

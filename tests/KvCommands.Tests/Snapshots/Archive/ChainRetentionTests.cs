@@ -28,6 +28,50 @@ public sealed class ChainRetentionTests : ArchiveTest
         Assert.Equal(stays, Ids.Contains(old.Id));
     }
 
+    [Theory]
+    [InlineData(7, 0, false)]
+    [InlineData(3600, 0, true)]
+    [InlineData(60, 3600, true)]
+    public async Task Keys_that_have_expired_on_time_make_no_drop(int ttl, int leadOfRing, bool stays)
+    {
+        using var old = await Begin();
+        foreach (var key in "defg")
+            old.Add(new($"{key}", [1], Time.GetUtcNow().AddSeconds(ttl)) { Version = new(1) });
+        Point(old);
+        Point(old, NoneOfThem);
+        Time.Advance(TimeSpan.FromSeconds(leadOfRing));
+        StoreLead = FollowerLead = TimeSpan.FromSeconds(-leadOfRing);
+        using var newest = await Begin();
+        Point(newest);
+
+        Prune(new(Keep: 1, KeepFor: null));
+
+        Assert.Equal(stays, Ids.Contains(old.Id));
+    }
+
+    [Theory]
+    [InlineData(7, false)]
+    [InlineData(3600, true)]
+    public async Task Nor_do_the_expired_keys_of_the_snapshot_itself(int ttl, bool stays)
+    {
+        foreach (var key in "defg")
+        {
+            Source.Values[$"{key}"] = "1";
+            Source.Expiries[$"{key}"] = Time.GetUtcNow().AddSeconds(ttl).ToUnixTimeMilliseconds();
+        }
+
+        using var old = await Begin();
+        Point(old, NoneOfThem);
+        foreach (var key in "defg")
+            Source.Values.Remove($"{key}");
+        using var newest = await Begin();
+        Point(newest);
+
+        Prune(new(Keep: 1, KeepFor: null));
+
+        Assert.Equal(stays, Ids.Contains(old.Id));
+    }
+
     [Fact]
     public async Task The_fullest_point_is_named_and_stays_until_the_drop_is_accepted()
     {
