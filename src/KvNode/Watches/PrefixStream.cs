@@ -66,7 +66,9 @@ internal sealed class PrefixStream : Watch
 
     public override KeyPrefix Prefix { get; }
 
+    /// <summary>A follower that has stopped reading gains nothing from slower writers.</summary>
     public override bool IsFollowerBehind => _cuts is not null
+        && (_outbox.IsAsked || Host.Now - _sentAt < StalledAfter)
         && Host.Now - ((Keys.IsRoundOver ? null : _reportedAt.Round) ?? _reportedAt.Waiting) > BehindAfter;
 
     private long Bytes => Keys.Bytes + _recent.Bytes + _outbox.Bytes;

@@ -68,28 +68,29 @@ public sealed class FollowerStreamTests
     }
 
     [Theory]
-    [InlineData(true, 1)]
-    [InlineData(true, 100)]
-    [InlineData(false, 100)]
-    public void Only_a_follower_is_behind_while_a_change_has_waited_for_a_second(bool isFollower, int keys)
+    [InlineData(true, 1, 1.2, true)]
+    [InlineData(true, 100, 1.2, true)]
+    [InlineData(true, 100, 0.8, false)]
+    [InlineData(false, 100, 1.2, false)]
+    public void Only_a_follower_that_reads_is_behind_while_a_change_has_waited_for_a_second(
+        bool isFollower, int keys, double wait, bool isBehind)
     {
         var host = isFollower ? Follow() : ModelHost.Stream(_ring);
         host.Run(2);
         host.IsReading = false;
         _ring.Commit(Put("k", 1));
         host.Run(2);
-        Assert.False(host.IsFollowerBehind);
 
         for (var key = 0; key < keys; key++)
             _ring.Commit(Put($"k{key}", 2 + key));
-        host.Run(0.9);
+        host.Run(wait);
         Assert.False(host.IsFollowerBehind);
-        host.Run(0.3);
-        Assert.Equal(isFollower, host.IsFollowerBehind);
 
+        var wasBehind = false;
+        host.Meanwhile = () => wasBehind |= host.IsFollowerBehind;
         host.IsReading = true;
         host.Run();
-        Assert.False(host.IsFollowerBehind);
+        Assert.Equal((isBehind, false), (wasBehind, host.IsFollowerBehind));
     }
 
     [Fact]
