@@ -32,7 +32,8 @@ internal static partial class HttpLog
     public static partial void AccessCheckFailed(
         ILogger log, string route, string client, string keyName, string reason, long count);
 
-    [LoggerMessage(1061, LogLevel.Information, "{Method} {Path} from {Client} got a warning ({Count} so far): {Text}")]
+    [LoggerMessage(1061, LogLevel.Information,
+        "{Method} {Path} from {Client} has a likely mistake ({Count} so far): {Text}")]
     public static partial void Warned(ILogger log, string method, string path, string client, long count, string text);
 
     [LoggerMessage(1011, LogLevel.Debug, "{Method} {Path} is malformed: {Reason}")]

@@ -10,9 +10,11 @@ internal static class DurationText
         "a number with the unit ms, s, m, h or d, as in 60s, and no fraction of a millisecond";
 
     /// <summary>Other stores count a bare time to live in seconds.</summary>
+    /// <remarks>A refusal appends a header to send, so the last sentence is for those who can send one.</remarks>
     public const string UnitWarning =
-        "a ttl needs its unit (as in 60s or 500ms) because a bare number counts milliseconds. If an older akka-kv or "
-        + "client package has sent it then upgrade that program: clients are upgraded before the nodes";
+        "a ttl needs its unit (as in 60s or 500ms) because a bare number counts milliseconds. If akka-kv or a client "
+        + "package has sent it then you must upgrade that program: clients are upgraded before the nodes. If you "
+        + "write your own HTTP requests then add the unit";
 
     /// <summary>A decimal holds a number of this length exactly, even as the milliseconds of so many days.</summary>
     private const int MaxDigits = 20;

@@ -76,7 +76,9 @@ public sealed class FirstGuessTests : IAsyncLifetime
         var answers = await WriteOnEveryRoute(inQuery, inJson, "Prefer: handling=lenient");
 
         Assert.All(refusals, refusal => Assert.Equal(400, refusal.Status));
-        Assert.All(refusals, refusal => Assert.Contains("clients are upgraded before the nodes", refusal.Text));
+        Assert.All(refusals, refusal => Assert.Matches(
+            "you must upgrade that program: clients are upgraded before the nodes.*your own HTTP requests.*Prefer",
+            refusal.Text));
         Assert.All(answers, answer => Assert.InRange(answer.Status, 200, 204));
         Assert.All(answers, answer => Assert.Contains("as in 60s", answer[Warnings.Header]));
         Assert.Equal(milliseconds, _listener.Front.Requests.OfType<ExpireEntity>().Single().TimeToLive);

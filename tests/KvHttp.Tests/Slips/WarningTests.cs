@@ -119,7 +119,7 @@ public sealed class WarningTests
         await listener.SendAsync("PUT", "/v0/entity?id=k&secret0123456789", "v");
 
         Assert.Collection(
-            listener.Log.Lines.Where(line => line.Contains("got a warning", StringComparison.Ordinal)),
+            listener.Log.Lines.Where(line => line.Contains("has a likely mistake", StringComparison.Ordinal)),
             line => Assert.Contains("(1 so far): the parameter 'token'", line),
             line => Assert.Contains("(3 so far)", line));
         Assert.All(listener.Log.Lines, line => Assert.DoesNotContain("secret", line));
