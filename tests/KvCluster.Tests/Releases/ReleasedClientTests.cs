@@ -20,6 +20,7 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
 
         // It ends at its first write with an expiry.
         NodeErrors.Expect("Unhandled exception. Akka.Kv.Client.KvRefusedException");
+        NodeErrors.Expect($"{today.Cluster.Nodes.Last().Url} crashed");
         using var refused = new ChildProcess(Tour(clientOf: _released.Node, today.Cluster));
         await refused.WaitForExit(TimeSpan.FromMinutes(2));
         Assert.Contains("clients are upgraded before the nodes", refused.Output);
