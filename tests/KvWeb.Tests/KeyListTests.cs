@@ -34,6 +34,27 @@ public sealed class KeyListTests(WebCluster cluster)
     }
 
     [Fact]
+    public async Task A_late_report_of_the_ring_does_not_push_the_list_out_of_sight()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        var hasBrowsed = new TaskCompletionSource();
+        await browser.Page.RouteAsync("**/v0/cluster*", async route =>
+        {
+            await hasBrowsed.Task;
+            await route.ContinueAsync();
+        });
+        await browser.Page.GotoAsync($"{cluster.Nodes[0].Url}?again");
+        await browser.Browse("early/");
+        await Expect(browser.NoKeys).ToHaveTextAsync("No key begins with this prefix.");
+
+        hasBrowsed.SetResult();
+
+        await Expect(browser.Tab.Summary).ToContainTextAsync("The ring is");
+        await Expect(browser.Page.GetByLabel("Prefix")).ToBeInViewportAsync();
+        await Expect(browser.State).ToContainTextAsync("Live:");
+    }
+
+    [Fact]
     public async Task Changes_by_others_arrive_as_text_also_below_a_path_prefix()
     {
         const string Markup = "<img src=x onerror=alert(1)>";

@@ -75,10 +75,12 @@ export function hideList(fault) {
     byId('browser').hidden = byId('position').hidden = true;
 }
 
-/** A link leads to a heading, and what arrives afterwards above it must not push it off the screen. */
-export function keepHeadingInView() {
+/** What arrives above must push neither a link's heading off the screen, nor the form that is in use. */
+export function keepFocusInView() {
     if (document.activeElement?.matches('#browse-title, #open-key'))
         document.activeElement.scrollIntoView();
+    else if (document.activeElement?.matches('#browse *'))
+        document.activeElement.scrollIntoView({ block: 'nearest' });
 }
 
 function stop(reason) {
@@ -143,7 +145,7 @@ function showLoaded(loaded) {
         return highlightChanges(before.rows, page.rows);
     scrollToRow(place.key, left);
     if (before === null)
-        keepHeadingInView();
+        keepFocusInView();
 }
 
 function showFailure(error) {

@@ -2,7 +2,7 @@
 
 import { askToDelete, startFolderDeletion } from './deletion.js';
 import { focusEditor, startEditor, tryOpen } from './editor.js';
-import { browse, hideList, keepHeadingInView, outdate, shownPage, showPlace, turnTo } from './keylist.js';
+import { browse, hideList, keepFocusInView, outdate, shownPage, showPlace, turnTo } from './keylist.js';
 import { start } from './listing.js';
 import { askForNewKey, startNewKey } from './newkey.js';
 import { linkTo, parentOf, readLink, root } from './place.js';
@@ -185,5 +185,5 @@ const revealPlace = () => reveal(byId(place?.key ? 'open-key' : 'browse-title'))
 
 function reveal(heading) {
     heading.focus({ preventScroll: true });
-    keepHeadingInView();
+    keepFocusInView();
 }

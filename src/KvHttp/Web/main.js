@@ -6,7 +6,7 @@ import { figures } from './figures.js';
 import { time } from './format.js';
 import { lastVerdict, reasons, verdict, warnings } from './health.js';
 import { hints } from './hints.js';
-import { keepHeadingInView } from './keylist.js';
+import { keepFocusInView } from './keylist.js';
 import { startKeyBrowser } from './keys.js';
 import { byZone } from './members.js';
 import { moves } from './moves.js';
@@ -79,7 +79,7 @@ async function showCluster(signal) {
     }
     show();
     if (isFirst)
-        keepHeadingInView();
+        keepFocusInView();
 }
 
 function hideCluster(why) {
