@@ -8,6 +8,8 @@ x-ring: &ring
   KV_DEFAULT_FROM: "3"
   # .NET optimizes busy code at once, so a restarted node is fast sooner.
   DOTNET_TC_CallCountingDelayMs: "0"
+  # Up to 48 MiB between two garbage collections. Remove it if mem_limit is below 1g.
+  DOTNET_GCGen0MaxBudget: "0x3000000"
   # The ports are published only to loopback. KV_SECURE overrides this.
   KV_INSECURE: "on"
   KV_SECURE: ${KV_SECURE_DIR:+/etc/akka-kv/secure}

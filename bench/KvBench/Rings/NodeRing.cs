@@ -43,11 +43,12 @@ internal sealed class NodeRing : Ring
 
     public override IReadOnlyList<Way> Ways { get; } = [new("one node"), new("all nodes", IsSpread: true)];
 
-    /// <summary>Gives the node the default settings, and the warm-up that the unit and the image give it.</summary>
+    /// <summary>Gives the node the default settings, and the warm-up and the nursery that the chart gives it.</summary>
     public static Node RunAsDeployed(Node node)
     {
         node.UsesDefaults = true;
         node.Variables["DOTNET_TC_CallCountingDelayMs"] = "0";
+        node.Variables["DOTNET_GCGen0MaxBudget"] = "0x3000000";
         return node;
     }
 

@@ -1,3 +1,4 @@
+using KvNode.Hosting;
 using KvPlatform;
 
 namespace KvNode.Commands;
@@ -26,8 +27,10 @@ internal static class LocalCommand
 
         // SIGHUP ends this process at once, except under nohup. The nodes then stop, because their input closes.
         using var signal = new StopSignal();
+        var memory = ProcessLimits.Current.HeapLimit / cluster.Nodes.Count;
         var processes = cluster.Nodes
-            .Select(node => NodeProcess.Start(node with { Arguments = [.. node.Arguments, .. restore] })).ToList();
+            .Select(node => NodeProcess.Start(node with { Arguments = [.. node.Arguments, .. restore] }, memory))
+            .ToList();
         var limit = restore.Length > 0 ? Timeout.InfiniteTimeSpan : StartLimit;
         try
         {

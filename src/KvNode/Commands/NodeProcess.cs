@@ -27,7 +27,8 @@ internal sealed class NodeProcess : IDisposable
     /// <summary>The exit code.</summary>
     public Task<int> Ended => _child.Ended;
 
-    public static NodeProcess Start(LocalCluster.Node node)
+    /// <param name="memory">The node's share of the memory, in bytes.</param>
+    public static NodeProcess Start(LocalCluster.Node node, long memory)
     {
         var start = new ProcessStartInfo(Program[0], [.. Program[1..], .. node.Arguments])
         {
@@ -37,6 +38,7 @@ internal sealed class NodeProcess : IDisposable
         };
         // These nodes share the cores, so each needs far fewer arenas than malloc's default of eight per core.
         start.Environment.TryAdd("MALLOC_ARENA_MAX", "2");
+        Nursery.RaiseIn(start.Environment, memory);
         return new NodeProcess(node, new ChildNode(start, line => Print(node.Name, line)));
     }
 

@@ -93,6 +93,11 @@ spec:
             # .NET optimizes busy code at once, so a restarted node is fast sooner.
             - name: DOTNET_TC_CallCountingDelayMs
               value: "0"
+            {{- $memory := dig "limits" "memory" "1Gi" (.Values.resources | default dict) | default "1Gi" }}
+            {{- if ge (include "akka-kv.bytes" $memory | float64) 1073741824.0 }}
+            # Up to 48 MiB between two garbage collections. A smaller node needs that memory for its requests.
+            - {name: DOTNET_GCGen0MaxBudget, value: "0x3000000"}
+            {{- end }}
             {{- if eq $zoneSource "pod" }}
             - name: KV_ZONE
               valueFrom:
