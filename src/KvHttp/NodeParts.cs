@@ -30,10 +30,4 @@ internal sealed record NodeParts
 
     /// <summary>The node's zone and partitions now. Called from any thread.</summary>
     public required Func<RingShare> Share { get; init; }
-
-    /// <summary>
-    /// Queues the writing of an entity's response. That never blocks, and the connection's next request goes on in the
-    /// thread pool, so any thread will do.
-    /// </summary>
-    public required Action<IThreadPoolWorkItem> QueueResponse { get; init; }
 }

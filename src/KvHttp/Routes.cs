@@ -27,7 +27,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var check = new EntityCheck(settings, ring);
         var gate = new EntityGate(settings, ring, node.Front, log);
         var discards = new DiscardPace(settings);
-        var entity = new EntityRoute(settings, grants, check, gate, admission, discards, node.QueueResponse);
+        var entity = new EntityRoute(settings, grants, check, gate, admission, discards);
         var batches = new BatchRunner(settings, ring, gate, admission, node.Meter, log);
         var batch = new BatchRoute(settings, grants, new BatchCheck(settings, ring), batches, admission, discards);
         var transactions = new TransactionRunner(settings, gate, admission.Windows);

@@ -1,3 +1,4 @@
+using KvPlatform.Loops;
 using Microsoft.Win32.SafeHandles;
 
 namespace KvPlatform;
@@ -27,6 +28,7 @@ internal static class DiskSync
     /// <exception cref="IOException">The sync failed; it is unknown which writes reached the disk.</exception>
     public static void Sync(SafeFileHandle file, string path)
     {
+        Loop.MustNotBlock("a sync of a file");
         if (OperatingSystem.IsWindows())
         {
             RandomAccess.FlushToDisk(file);
@@ -46,6 +48,7 @@ internal static class DiskSync
     /// <inheritdoc cref="Sync(SafeFileHandle, string)" path="/exception"/>
     public static void SyncData(SafeFileHandle file, string path)
     {
+        Loop.MustNotBlock("a sync of a file");
         if (OperatingSystem.IsLinux())
             ThrowIfFailed(ErrorOf(() => FDataSync(file)), path);
         else

@@ -18,7 +18,7 @@ internal sealed class BatchRun(
 
     /// <summary>
     /// The operations that can go on, from any thread. Its reader continues in the pool: after the last reply it
-    /// encodes megabytes, which must not hold up a peer's reader thread.
+    /// encodes megabytes, which must not hold up a loop.
     /// </summary>
     private readonly Channel<RunningOperation> _woken =
         Channel.CreateUnbounded<RunningOperation>(new() { SingleReader = true });

@@ -7,7 +7,7 @@ namespace KvHttp.Connections;
 /// <summary>
 /// Reports the end of the input only after the caller has examined all earlier bytes. Kestrel's body readers treat the
 /// end as a disconnect, even when the whole body arrived with it. It also returns a connection to the thread pool
-/// after <see cref="NodeParts.QueueResponse"/>, or a client that pipelines requests could keep the other thread.
+/// after a loop has written a response, or a client that pipelines requests could keep that loop.
 /// </summary>
 internal sealed class LateEndReader(PipeReader inner) : PipeReader
 {

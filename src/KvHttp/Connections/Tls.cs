@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using KvMessages.Access;
+using KvPlatform.Loops;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Hosting;
@@ -27,6 +28,7 @@ internal sealed class Tls(HttpSettings settings, SecureSettings secure)
 
     private SslServerAuthenticationOptions OptionsFor(TlsHandshakeCallbackContext client)
     {
+        Loop.MustNotBlock("a TLS handshake");
         var options = ServerTls.OptionsOf(secure.Access);
         if (secure.CertificateFor(DialledBy(client)) is { } certificate)
             options.ServerCertificateContext = certificate;

@@ -13,17 +13,11 @@ internal sealed class EntityGate(HttpSettings settings, LiveRing ring, IActorRef
 
     public static TimeSpan TimeoutFor(ClientRequest request) => request.Timeout + Grace;
 
-    /// <param name="queue">Queues the caller's continuation.</param>
-    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    public async ValueTask<ClientReply> AskAsync(ClientRequest request, Action<IThreadPoolWorkItem> queue)
-    {
-        var pending = new PendingReply(front, settings.TimeProvider, queue);
-        return ReplyOf(request, await pending.AskAsync(request, TimeoutFor(request)));
-    }
-
     /// <summary>The caller continues in the pool, where it may encode megabytes.</summary>
-    public ValueTask<ClientReply> AskAsync(ClientRequest request) =>
-        AskAsync(request, static work => ThreadPool.UnsafeQueueUserWorkItem(work, preferLocal: false));
+    public ValueTask<ClientReply> AskAsync(ClientRequest request) => AskAsync(request, mayUseLoop: false);
+
+    /// <summary>The caller continues on the coordinator's loop, unless the reply has a large value.</summary>
+    public ValueTask<ClientReply> AskOnLoopAsync(ClientRequest request) => AskAsync(request, mayUseLoop: true);
 
     /// <summary>The list must not change afterwards.</summary>
     public void Send(IReadOnlyList<BatchedRequest> requests) =>
@@ -38,6 +32,13 @@ internal sealed class EntityGate(HttpSettings settings, LiveRing ring, IActorRef
         Status.Failure { Cause: { } cause } => throw cause,
         _ => throw new InvalidOperationException($"unexpected reply from a coordinator: {outcome}"),
     };
+
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
+    private async ValueTask<ClientReply> AskAsync(ClientRequest request, bool mayUseLoop)
+    {
+        var pending = new PendingReply(front, settings.TimeProvider, mayUseLoop);
+        return ReplyOf(request, await pending.AskAsync(request, TimeoutFor(request)));
+    }
 
     private NotEnoughReplicas Unanswered(ClientRequest request)
     {

@@ -1,4 +1,5 @@
 using System.Threading.Tasks.Sources;
+using KvPlatform.Loops;
 
 namespace KvHttp.Store;
 
@@ -7,8 +8,8 @@ namespace KvHttp.Store;
 /// would account for a tenth of a request's allocations. The request goes on behind all work that is queued, so a busy
 /// node writes its responses in batches.
 /// </summary>
-/// <param name="queue">See <see cref="NodeParts.QueueResponse"/>.</param>
-internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IThreadPoolWorkItem> queue)
+/// <param name="mayUseLoop">Whether the request may go on on the replier's loop, if the reply is small.</param>
+internal sealed class PendingReply(IActorRef front, TimeProvider time, bool mayUseLoop)
     : ReplyRef, IValueTaskSource<object>, IThreadPoolWorkItem
 {
     private ManualResetValueTaskSourceCore<object> _reply;
@@ -43,11 +44,17 @@ internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IT
         _reply.SetResult(_outcome!);
     }
 
+    public override string ToString() => "the response to a request for an entry";
+
     protected override void OnMessage(object message, IActorRef? sender) => End(message);
 
     private void End(object outcome)
     {
-        if (Interlocked.CompareExchange(ref _outcome, outcome, null) is null)
-            queue(this);
+        if (Interlocked.CompareExchange(ref _outcome, outcome, null) is not null)
+            return;
+        if (mayUseLoop && outcome is not Found { Entry.Value.Length: > MemoryBudget.SmallValue })
+            Loop.Queue(this);
+        else
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 }

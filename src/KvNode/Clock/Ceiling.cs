@@ -1,3 +1,5 @@
+using KvPlatform.Loops;
+
 namespace KvNode.Clock;
 
 /// <summary>
@@ -60,12 +62,15 @@ internal sealed class Ceiling(ICeilingStore store, ClockSettings settings, Func<
     }
 
     /// <summary>
-    /// Enters <see cref="Saving"/>, unless a save hangs. Callers are threads of the pool: if each waited for a frozen
-    /// disk, the node would soon answer neither its peers nor its health checks.
+    /// Enters <see cref="Saving"/>, unless a save hangs. If each caller waited for a frozen disk, the pool would run
+    /// out of threads, and the node would answer no health checks. A loop goes on without its caller.
     /// </summary>
     public bool TryEnter()
     {
-        if (Saving.TryEnter(_isHung ? TimeSpan.Zero : settings.SaveTimeout))
+        var patience = _isHung ? TimeSpan.Zero : settings.SaveTimeout;
+        if (patience != TimeSpan.Zero)
+            Loop.StepAside();
+        if (Saving.TryEnter(patience))
             return true;
         _isHung = true;
         Fault = "the disk does not answer";
@@ -75,6 +80,7 @@ internal sealed class Ceiling(ICeilingStore store, ClockSettings settings, Func<
     /// <summary>Runs a save that versions depend on. Its failure becomes the <see cref="Fault"/>.</summary>
     public bool TrySave(Action save)
     {
+        Loop.StepAside();
         lock (Saving)
         {
             try

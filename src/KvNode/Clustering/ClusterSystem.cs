@@ -60,7 +60,6 @@ internal sealed class ClusterSystem
               scheduler.tick-duration = 100ms
               remote.dot-netty.tcp {
                 {{BindSettings.AkkaPorts(settings.Port, settings.BindPort)}}
-                reader-threads = 0
               }
               coordinated-shutdown {
                 terminate-actor-system = on

@@ -36,7 +36,7 @@ internal sealed class Coordinators : ICoordinators
 
     public void Start(IActorContext front, ClientRequest request, IActorRef replyTo)
     {
-        _parent ??= new RequestParent(front);
+        EnsureParent(front);
         replyTo = Recorded(request, replyTo);
         if (request is GetEntity get)
             Spawn(new RunningRead(get, replyTo, _replication));
@@ -67,6 +67,10 @@ internal sealed class Coordinators : ICoordinators
         ? RangeCoordinator.Props(range, replyTo, _replication, _ranges)
         : ViewPageStream.Props(_transactions, range, replyTo);
 
+    /// <summary>The fronts of several loops may get their first requests at once.</summary>
+    private RequestParent EnsureParent(IActorContext front) =>
+        _parent ?? Interlocked.CompareExchange(ref _parent, new RequestParent(front), null) ?? _parent!;
+
     private void StartTogether(IActorContext front, List<BatchedRequest> requests)
     {
         if (requests is [var only])
@@ -77,7 +81,7 @@ internal sealed class Coordinators : ICoordinators
         {
             requests = requests.ConvertAll(one => one with { ReplyTo = Recorded(one.Request, one.ReplyTo) });
             var plan = new BatchPlan(requests, _replication, write => PrepareWrite(write.Request, write.ReplyTo));
-            (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), held: plan);
+            EnsureParent(front).Spawn(Props.CreateBy(plan), held: plan);
         }
     }
 

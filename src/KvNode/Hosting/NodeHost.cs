@@ -6,6 +6,7 @@ using KvNode.Lifecycle;
 using KvNode.Logging;
 using KvNode.Remoting;
 using KvNode.Requests;
+using KvNode.Runtime;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Segments;
@@ -110,19 +111,22 @@ public sealed class NodeHost : IAsyncDisposable
     private static ActorSystem CreateSystem(
         NodeSettings settings, ILoggerFactory loggers, INodeStorage storage, NodeAccess? access, TimeProvider time)
     {
+        var loops = NodeLoops.None;
         try
         {
             var config = AkkaLayer.For(settings);
+            loops = new NodeLoops(settings.Loops);
             if (AkkaLayer.JournalOfCustomStorage(settings) is { } journal)
                 JournalFile.Prepare(journal, settings.Storage.Fsync);
             var files = storage as FolderStorage;
             if (files?.Segments is not null)
                 config = SegmentJournal.Choice.WithFallback(config);
-            var remoting = RemotingStartup.SetupOf(config, RemotingStartup.TlsOf(config, access, time));
+            var remoting = RemotingStartup.SetupOf(config, RemotingStartup.TlsOf(config, access, time)).And(loops);
             var setup = files?.Segments is { } segments
                 ? remoting.And(new JournalSetup(segments))
                 : JournalSetup.AddTo(remoting, config, settings.Storage.Fsync, files?.SchemaLock);
             var system = ActorSystem.Create("kv", access is null ? setup : setup.And(access));
+            system.RegisterOnTermination(loops.Dispose);
             system.RegisterOnTermination(storage.Dispose);
             JournalSetup.CloseWith(system);
             LogTarget.Set(system, loggers);
@@ -130,6 +134,7 @@ public sealed class NodeHost : IAsyncDisposable
         }
         catch
         {
+            loops.Dispose();
             storage.Dispose();
             throw;
         }

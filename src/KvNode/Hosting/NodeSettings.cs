@@ -25,6 +25,8 @@ namespace KvNode.Settings;
 public sealed record NodeSettings
 {
     private const string DataKey = Variables.DataKey;
+    private const string LoopsKey = "kv.node.loops";
+    private const int MaxLoops = 64;
 
     /// <summary>The name or address by which the other nodes reach this one.</summary>
     public required string Host { get; init; }
@@ -96,6 +98,9 @@ public sealed record NodeSettings
     /// <inheritdoc cref="RingSettings.Zone"/>
     internal string? Zone => RingKeeping.Zone;
 
+    /// <summary>How many loops run the requests; 0 = the thread pool does.</summary>
+    internal int Loops { get; init; }
+
     internal BindSettings Bind { get; init; } = new();
 
     internal AccessSettings Access { get; init; } = AccessSettings.Default;
@@ -128,7 +133,7 @@ public sealed record NodeSettings
             reader.Fault(fault);
         UnknownKeys.In(config, ConfigLayers.Reference, "kv").ForEach(reader.Fault);
         reader.ThrowIfFaulty();
-        var settings = ReadKeys(config, reader);
+        var settings = ReadKeys(config, reader) with { Loops = ReadLoops(reader, limits.Cores) };
         if (settings.DataFolder.Length == 0)
             reader.Fault(DataKey, $"{DataKey} is empty");
         JournalChoice.Check(settings, reader);
@@ -180,6 +185,11 @@ public sealed record NodeSettings
             Config = config,
         };
     }
+
+    /// <summary>The other half of the cores is for the journal, the state and the thread pool.</summary>
+    private static int ReadLoops(SettingsReader reader, int cores) => reader.IsWord("off", LoopsKey)
+        ? 0
+        : reader.NumberOr("auto", LoopsKey, 0, MaxLoops) ?? Math.Clamp(cores / 2, 1, MaxLoops);
 
     private NodeSettings WithMemory(SettingsReader reader, ProcessLimits limits)
     {

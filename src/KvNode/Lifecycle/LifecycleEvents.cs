@@ -28,4 +28,16 @@ internal static class LifecycleEvents
     [LogEvent(2007)]
     public const string PartEndsNode =
         "the part '{part}' failed, so the node stops: {reason}. Start the node again, and please report this bug";
+
+    [LogEvent(2009)]
+    public const string LoopStuck =
+        "the thread '{thread}' has been stuck for {seconds} s in {work}, so the node is not ready. Restart the node if "
+        + "that lasts, and please report this bug";
+
+    [LogEvent(2010)]
+    public const string LoopRuns = "the thread '{thread}' is no longer stuck";
+
+    [LogEvent(2011)]
+    public const string LoopBlocked =
+        "{call} ran on the thread '{thread}', which must not block. Please report this bug, with this stack: {stack}";
 }

@@ -1,26 +1,22 @@
 using Akka.Configuration;
 using Akka.Dispatch;
 using KvNode.Runtime;
+using KvPlatform.Loops;
 
-// Configuration files name this class, so it keeps its namespace.
+// Configuration files name this class, so it keeps its name and namespace.
 namespace KvNode.Remoting.Sockets;
 
 /// <summary>
-/// Runs an actor on the <see cref="ReaderThread"/> that has brought its message, else on the thread pool. Only for
-/// actors that never block there.
+/// Runs an actor that all requests share on whichever <see cref="Loop"/> has brought its message. Only for actors that
+/// never block. Those of a single request stay on one loop: see <see cref="LoopDispatcher"/>.
 /// </summary>
 internal sealed class ReaderExecutor(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)
 {
-    public override ExecutorService Produce(string id) => new Threads(id, Config.GetBoolean("last-in-line", true));
-
-    private sealed class Threads(string id, bool isLastInLine) : ExecutorService(id)
+    public override ExecutorService Produce(string id)
     {
-        public override void Execute(IRunnable run) => ReaderThread.Queue(run, preferLocal: !isLastInLine);
-
-        public override void Shutdown()
-        {
-            // The threads belong to the connections and to the process.
-        }
+        var loops = NodeLoops.Of(Prerequisites.Settings);
+        var kind = Config.GetBoolean("last-in-line", true) ? WorkKind.Gathering : WorkKind.Prompt;
+        return new BorrowedThreads(id, run => loops.Queue(run, kind));
     }
 }

@@ -12,15 +12,22 @@ namespace KvNode.Runtime;
 internal sealed class RequestActors : IExtension
 {
     private readonly ActorSystemImpl _system;
-    private readonly MessageDispatcher _dispatcher;
+    private readonly NodeLoops _loops;
+    private readonly MessageDispatcher[] _dispatchers;
     private readonly SmallMailbox _mailbox = new();
     private long _started;
 
     private RequestActors(ActorSystemImpl system)
     {
         _system = system;
-        _dispatcher = system.Dispatchers.DefaultGlobalDispatcher;
+        _loops = NodeLoops.Of(system);
+        _dispatchers = LoopDispatcher.RegisterAll(system);
     }
+
+    /// <summary>The ids of the dispatchers of these actors, in the order of <see cref="NodeLoops.Choose"/>.</summary>
+    public IEnumerable<string> DispatcherIds => _loops.All.Count == 0
+        ? [Dispatchers.DefaultDispatcherId]
+        : _dispatchers.Select(dispatcher => dispatcher.Id);
 
     /// <summary>How many actors it has created.</summary>
     public long Started => Interlocked.Read(ref _started);
@@ -28,13 +35,13 @@ internal sealed class RequestActors : IExtension
     public static RequestActors Of(ActorSystem system) =>
         system.GetExtension<RequestActors>() ?? system.WithExtension<RequestActors, Provider>();
 
-    /// <summary>Creates an actor, which the parent still has to start.</summary>
+    /// <summary>Creates an actor on the caller's loop. The parent still has to start it.</summary>
     public IInternalActorRef Create(RequestParent parent, Props props)
     {
         var number = Interlocked.Increment(ref _started);
         // Names from ActorOf begin with $. Range coordinators get those, under the same path.
         var path = new ChildActorPath(parent.Path, $"~{number:x}", number);
-        return new LocalActorRef(_system, props, _dispatcher, _mailbox, parent, path);
+        return new LocalActorRef(_system, props, _dispatchers[_loops.Choose()], _mailbox, parent, path);
     }
 
     /// <summary>Logs an actor's failure, as a supervisor does.</summary>

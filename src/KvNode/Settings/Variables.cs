@@ -19,6 +19,7 @@ internal static class Variables
         ["KV_CLUSTER_BIND_PORT"] = "kv.cluster.bind-port",
         ["KV_DATA"] = DataKey,
         ["KV_ZONE"] = "kv.node.zone",
+        ["KV_LOOPS"] = "kv.node.loops",
         ["KV_PEERS"] = "kv.ring.nodes",
         ["KV_JOIN"] = "kv.ring.join",
         ["KV_FOUND_TOGETHER"] = "kv.ring.found-together",

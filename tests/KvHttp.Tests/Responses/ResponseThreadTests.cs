@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using KvHttp.Reports;
+using KvHttp.Store;
+using KvPlatform.Loops;
 
 namespace KvHttp.Tests.Responses;
 
@@ -7,20 +9,40 @@ public sealed class ResponseThreadTests
 {
     private const int Pairs = 20;
 
-    [Fact]
-    public async Task A_thread_that_writes_a_response_does_not_get_the_pipelined_requests_behind_it()
+    [Theory]
+    [InlineData(MemoryBudget.SmallValue, true)]
+    [InlineData(MemoryBudget.SmallValue + 1, false)]
+    public async Task Only_a_small_value_is_sent_by_the_loop_that_has_found_it(int size, bool isOnLoop)
     {
-        var health = new WatchedHealth();
-        var lent = 0;
-        await using var listener = await Listener.StartAsync(adapt: node => node with
+        using var loop = new Loop("test");
+        var request = new GetEntity(Key.Of("a"), new Quorum(1, 1), Eventually.Patience);
+        var found = new Found(Entry.Put(request.Key, Version.Of(1, 0, 1), new byte[size], null), 1, 1);
+        var pending = new PendingReply(ActorRefs.Nobody, TimeProvider.System, mayUseLoop: true);
+        var resumed = ResumeAsync();
+
+        loop.Post(new LoopWork(() => pending.Tell(found)));
+
+        Assert.Equal(isOnLoop, await resumed == loop);
+
+        async Task<Loop?> ResumeAsync()
         {
-            Health = health,
-            QueueResponse = response =>
-            {
-                Interlocked.Increment(ref lent);
-                new Thread(response.Execute).Start();
-            },
-        });
+            await pending.AskAsync(request, request.Timeout).ConfigureAwait(false);
+            return Loop.Current;
+        }
+    }
+
+    [Fact]
+    public async Task A_loop_that_writes_a_response_does_not_get_the_pipelined_requests_behind_it()
+    {
+        using var loop = new Loop("test");
+        var health = new WatchedHealth();
+        await using var listener = await Listener.StartAsync(adapt: node => node with { Health = health });
+        listener.Front.Answer = _ =>
+        {
+            var asker = listener.Front.Askers.Last();
+            loop.Post(new LoopWork(() => asker.Tell(new NotFound(1, 1))));
+            return null;
+        };
         using var client = await listener.ConnectAsync();
         var pair = Listener.Request("GET", "/v0/entity?id=none") + Listener.Request("GET", "/health/live");
 
@@ -28,7 +50,7 @@ public sealed class ResponseThreadTests
 
         for (var i = 0; i < Pairs; i++)
             Assert.Equal((404, 200), ((await client.ReadAsync()).Status, (await client.ReadAsync()).Status));
-        Assert.Equal(Pairs, lent);
+        Assert.Equal(2 * Pairs, loop.Position.Steps);
         Assert.Equal(Enumerable.Repeat(true, Pairs), health.WasAskedInPool);
     }
 

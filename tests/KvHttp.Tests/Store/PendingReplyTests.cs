@@ -13,7 +13,7 @@ public sealed class PendingReplyTests
 
     public PendingReplyTests()
     {
-        _pending = new PendingReply(ActorRefs.Nobody, _time, queue: reply => reply.Execute());
+        _pending = new PendingReply(ActorRefs.Nobody, _time, mayUseLoop: false);
         _asked = _pending.AskAsync(new GetEntity(Key.Of("a"), new Quorum(1, 1), Patience), Patience).AsTask();
     }
 

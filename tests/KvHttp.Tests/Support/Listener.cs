@@ -63,7 +63,6 @@ internal sealed class Listener : IAsyncDisposable
             Memory = new MemoryBudget(long.MaxValue),
             OnRefused = (_, _) => { },
             Share = () => new(Zone: null, []),
-            QueueResponse = response => ThreadPool.UnsafeQueueUserWorkItem(response, preferLocal: false),
         };
         IActorRef[] scripted = [node.Front, node.Reporter];
         node = adapt?.Invoke(node) ?? node;

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using Akka.Remote.Transport;
-using KvNode.Runtime;
+using KvPlatform.Loops;
 
 namespace KvNode.Tests.Remoting;
 
@@ -12,14 +12,14 @@ internal sealed class Events<T> : IHandleEventListener, IAssociationEventListene
 
     private readonly Channel<object> _events = Channel.CreateUnbounded<object>();
 
-    /// <summary>The reader thread that has told the latest event; null for any other thread.</summary>
-    public ReaderThread? Reader { get; private set; }
+    /// <summary>The loop that has told the latest event; null for any other thread.</summary>
+    public Loop? Reader { get; private set; }
 
     public int Count => _events.Reader.Count;
 
     public void Notify(IHandleEvent ev)
     {
-        Reader = ReaderThread.Current;
+        Reader = Loop.Current;
         _events.Writer.TryWrite(ev);
     }
 

@@ -119,7 +119,7 @@ public sealed class FolderTrustTests : TlsTransportTest
             await SendAcrossReview(caller, callee);
         }
 
-        Assert.NotNull(callee.Received.Reader);
+        Assert.Null(caller.Received.Reader);
     }
 
     [Theory]

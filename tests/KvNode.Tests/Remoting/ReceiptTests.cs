@@ -15,7 +15,7 @@ public sealed class ReceiptTests() : ActorTest(ConfigLayers.Reference)
     public async Task Half_a_large_frame_gets_a_receipt_and_remoting_sees_none()
     {
         using var transport = new SocketTransport(Sys, ConfigurationFactory.ParseString(
-            "hostname = 127.0.0.1, port = 0, reader-threads = 1, max-pending-handshakes = 1"));
+            "hostname = 127.0.0.1, port = 0, max-pending-handshakes = 1"));
         var (address, incoming) = await transport.Listen();
         var connections = new Events<InboundAssociation>();
         var received = new Events<IHandleEvent>();

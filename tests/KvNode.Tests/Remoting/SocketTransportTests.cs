@@ -23,12 +23,10 @@ public sealed class SocketTransportTests : ActorTest
     public SocketTransportTests()
         : base(ConfigLayers.Reference) => (_near, _far) = (Transport(), Transport());
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Frames_of_all_sizes_arrive_in_order(bool hasThread)
+    [Fact]
+    public async Task Frames_of_all_sizes_arrive_in_order()
     {
-        var (sender, received) = await Connect(hasThread);
+        var (sender, received) = await Connect();
         int[] sizes = [0, 1, 5, 100_000, MaxFrame, 3];
 
         foreach (var size in sizes)
@@ -36,15 +34,12 @@ public sealed class SocketTransportTests : ActorTest
 
         foreach (var size in sizes)
             Assert.Equal(size, (await received.Next<InboundPayload>()).Payload.Length);
-        Assert.Equal(hasThread, received.Reader is not null);
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task What_was_written_before_the_end_arrives_and_then_the_end(bool hasThread)
+    [Fact]
+    public async Task What_was_written_before_the_end_arrives_and_then_the_end()
     {
-        var (sender, received) = await Connect(hasThread);
+        var (sender, received) = await Connect();
 
         Assert.True(sender.Write(ByteString.CopyFromUtf8("farewell")));
         ((SocketConnection)sender).Close();
@@ -55,7 +50,7 @@ public sealed class SocketTransportTests : ActorTest
     }
 
     [Fact]
-    public async Task Closing_wakes_the_thread_of_a_silent_peer_and_frees_it_for_the_next()
+    public async Task Closing_ends_the_read_of_a_silent_peer()
     {
         var (address, incoming) = await _far.Listen();
         var connections = new Events<InboundAssociation>();
@@ -68,17 +63,11 @@ public sealed class SocketTransportTests : ActorTest
         await received.Next<InboundPayload>();
         await silent.GetStream().WriteAsync(new byte[sizeof(int)]);
         await received.Next<InboundPayload>();
-        Assert.NotNull(received.Reader);
 
         first.Close();
 
         await first.Ended.WaitAsync(Limit);
-        await _near.Listen();
-        await AwaitConditionAsync(async () =>
-        {
-            await Dial(address);
-            return (await connections.Next<InboundAssociation>()).Association is SocketConnection { Reader: not null };
-        });
+        await received.Next<Disassociated>();
     }
 
     [Fact]
@@ -128,7 +117,7 @@ public sealed class SocketTransportTests : ActorTest
 
         await Dial(address);
 
-        Assert.NotNull(((SocketConnection)(await connections.Next<InboundAssociation>()).Association).Reader);
+        await connections.Next<InboundAssociation>();
         await Task.WhenAll(strangers.SkipLast(3).Select(Closed));
         strangers.ForEach(stranger => stranger.Dispose());
     }
@@ -208,7 +197,7 @@ public sealed class SocketTransportTests : ActorTest
         Sys,
         ConfigurationFactory.ParseString(
             $"hostname = 127.0.0.1, port = 0, maximum-frame-size = {MaxFrame}b, connection-timeout = 60s, "
-            + "reader-threads = 1, max-pending-handshakes = 4"),
+            + "max-pending-handshakes = 4"),
         host => host == "two.test" ? [OtherLoopback, IPAddress.Loopback] : [IPAddress.Loopback], tls: null);
 
     private async Task<AssociationHandle> Dial(Address address, int? port = null)
@@ -229,19 +218,12 @@ public sealed class SocketTransportTests : ActorTest
 
     private static Address AddressOf(IPEndPoint endpoint) => new("tcp", "kv", $"{endpoint.Address}", endpoint.Port);
 
-    private async Task<(AssociationHandle Sender, Events<IHandleEvent> Received)> Connect(bool hasThread)
+    private async Task<(AssociationHandle Sender, Events<IHandleEvent> Received)> Connect()
     {
         var (address, incoming) = await _far.Listen();
         var connections = new Events<InboundAssociation>();
         incoming.SetResult(connections);
         await _near.Listen();
-        if (!hasThread)
-        {
-            // This connection takes the only thread.
-            await Dial(address);
-            await connections.Next<InboundAssociation>();
-        }
-
         var sender = await Dial(address);
         var received = Listen((await connections.Next<InboundAssociation>()).Association);
         await received.Next<InboundPayload>();

@@ -72,7 +72,7 @@ public abstract class TlsTransportTest : ActorTest
     {
         _transports.Add(new(
             Sys,
-            ConfigurationFactory.ParseString("hostname = 127.0.0.1, connection-timeout = 60s, reader-threads = 1")
+            ConfigurationFactory.ParseString("hostname = 127.0.0.1, connection-timeout = 60s")
                 .WithFallback(ConfigLayers.Reference.GetConfig("akka.remote.dot-netty.tcp")),
             _ => [IPAddress.Loopback], trust is null ? null : new PeerTls(trust)));
         return _transports[^1];

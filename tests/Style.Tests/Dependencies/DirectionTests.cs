@@ -16,7 +16,7 @@ public sealed class DirectionTests
     [InlineData("Akka.Kv.Coordination", "Akka.Kv.Client", "Akka", "Akka.Coordination", "Akka.Hosting")]
     [InlineData("Akka.Kv.Aspire.Hosting")]
     [InlineData("KvMessages", "Akka")]
-    [InlineData("KvHttp", "KvMessages", "Akka")]
+    [InlineData("KvHttp", "KvMessages", "KvPlatform", "Akka")]
     [InlineData(
         "KvNode", "KvMessages", "KvHttp", "KvCommands", "KvPlatform",
         "Akka", "Akka.Cluster", "Akka.Cluster.Sharding", "Akka.Remote", "Akka.Persistence", "Akka.Persistence.Sql")]

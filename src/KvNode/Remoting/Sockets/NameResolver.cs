@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Akka.Event;
 using KvNode.Lifecycle;
+using KvPlatform.Loops;
 
 namespace KvNode.Remoting.Sockets;
 
@@ -22,6 +23,7 @@ internal sealed class NameResolver(Func<string, IPAddress[]> lookUp, ILoggingAda
     {
         if (IPAddress.TryParse(host, out var literal))
             return [literal];
+        Loop.MustNotBlock("the lookup of a name");
         var timeout = Known(host) is null ? Timeout.InfiniteTimeSpan : Dialer.AttemptDelay;
         try
         {

@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 using System.IO.Pipelines;
 using KvMessages.Wire;
 using KvNode.Remoting.Tls;
+using KvPlatform.Loops;
 
 namespace KvNode.Remoting.Sockets;
 
@@ -19,7 +20,7 @@ internal sealed class SendQueue
 
     private readonly Pipe _unsent = new(new PipeOptions(
         pauseWriterThreshold: MaxUnsent, resumeWriterThreshold: MaxUnsent / 2,
-        minimumSegmentSize: SocketConnection.SegmentSize, readerScheduler: ReaderScheduler.Instance,
+        minimumSegmentSize: SocketConnection.SegmentSize, readerScheduler: LoopScheduler.Instance,
         useSynchronizationContext: false));
 
     /// <summary>Each value follows the first <c>Position</c> bytes that have passed the pipe.</summary>
@@ -91,6 +92,9 @@ internal sealed class SendQueue
             while (await reader.ReadAsync(cancellation) is { Buffer: { IsEmpty: false } buffered })
             {
                 var bytes = buffered.Slice(0, TakeUpToValue(position, buffered.Length, out var value));
+                // Copying and encrypting a large frame takes too long for a loop.
+                if (bytes.Length + value.Length > SocketConnection.MostOnLoop)
+                    await Loop.Leave();
                 if (tls is not null)
                     await tls.BeginSendAsync(cancellation);
                 var stream = tls?.Stream ?? plain;

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Akka.Configuration;
-using KvNode.Runtime;
 using KvPlatform;
 
 namespace KvNode.Remoting.Sockets;
@@ -19,9 +18,6 @@ internal sealed class SocketSettings(Config config)
     public int MaxFrame { get; } = (int)(config.GetByteSize("maximum-frame-size", null) ?? 128_000);
 
     public int Backlog { get; } = config.GetInt("backlog", 4096);
-
-    /// <summary>The most connections that get a <see cref="ReaderThread"/>.</summary>
-    public int ReaderThreads { get; } = config.GetInt("reader-threads", 0);
 
     public int MaxPendingHandshakes { get; } = config.GetInt("max-pending-handshakes") is > 0 and var max
         ? max

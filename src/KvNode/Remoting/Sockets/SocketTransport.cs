@@ -6,6 +6,7 @@ using Akka.Remote.Transport;
 using Google.Protobuf;
 using KvNode.Lifecycle;
 using KvNode.Remoting.Tls;
+using KvPlatform.Loops;
 
 namespace KvNode.Remoting.Sockets;
 
@@ -26,7 +27,7 @@ internal sealed class SocketTransport : Transport, IDisposable
     private readonly Dialer _dialer;
     private readonly AddressRotation _rotation = new();
     private readonly PendingHandshakes _pending;
-    private readonly ConnectionSet _open;
+    private readonly ConnectionSet _open = new();
     private readonly CancellationTokenSource _ending = new();
     private ICancelable? _reviews;
     private Socket? _listener;
@@ -50,7 +51,6 @@ internal sealed class SocketTransport : Transport, IDisposable
         _names = new NameResolver(lookUp, _log);
         _dialer = new Dialer(_tls, _log);
         _pending = new PendingHandshakes(_settings.MaxPendingHandshakes);
-        _open = new ConnectionSet(_settings.ReaderThreads);
         SchemeIdentifier = SchemeOf(_tls);
         MaximumPayloadBytes = _settings.MaxFrame;
     }
@@ -101,6 +101,8 @@ internal sealed class SocketTransport : Transport, IDisposable
     /// <param name="port">The port to dial.</param>
     public async Task<AssociationHandle> AssociateAsync(Address remoteAddress, int port)
     {
+        // A dial may get as far as its TLS handshake without ever waiting.
+        await Loop.Leave();
         var host = remoteAddress.Host!;
         var peer = Handshake.NameOf(remoteAddress);
         using var timeout = new CancellationTokenSource(_settings.ConnectionTimeout);
@@ -216,7 +218,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(_ending.Token);
         timeout.CancelAfter(_settings.ConnectionTimeout);
         socket.NoDelay = true;
-        var inner = new ReaderStream(socket);
+        var inner = new NetworkStream(socket, ownsSocket: true);
         var tls = _tls is null ? null : await _tls.AcceptAsync(inner, from.Address.ToString(), _log, timeout.Token);
         var stream = tls?.Stream ?? inner;
         var greeting = await Handshake.ReadAsync(stream, timeout.Token);
@@ -240,16 +242,14 @@ internal sealed class SocketTransport : Transport, IDisposable
     {
         stream.Socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
         _settings.LimitRetransmission(stream.Socket);
-        // An outbound connection has no reader: peers send over those that they have opened.
-        var reader = (stream as ReaderStream)?.Reader;
-        var connection = _open.Add(mayHaveThread => new SocketConnection(stream, _settings, _local!, remote, _log)
+        var connection = new SocketConnection(stream, _settings, _local!, remote, _log)
         {
             Tls = tls,
-            Reader = mayHaveThread ? reader : null,
             Greeting = greeting,
             Verify = verify,
             Peers = ConnectedPeers.Of(System),
-        });
+        };
+        _open.Add(connection);
         connection.Begin();
         return connection;
     }

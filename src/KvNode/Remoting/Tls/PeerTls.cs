@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Akka.Actor.Setup;
 using Akka.Event;
+using KvPlatform.Loops;
 
 namespace KvNode.Remoting.Tls;
 
@@ -57,6 +58,7 @@ internal sealed class PeerTls(IPeerTrust trust) : Setup
     /// <returns>A session with a trusted peer. It does not own the connection.</returns>
     public async Task<Session> HandshakeAsync(Stream connection, Party peer, CancellationToken cancellation)
     {
+        Loop.MustNotBlock("a TLS handshake");
         var stream = Wrap(connection);
         try
         {

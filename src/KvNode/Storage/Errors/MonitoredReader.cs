@@ -1,4 +1,5 @@
 using KvNode.Storage.Tables;
+using KvPlatform.Loops;
 
 namespace KvNode.Storage.Errors;
 
@@ -9,6 +10,7 @@ internal sealed class MonitoredReader(IEntryReader reader, ReadErrors errors) : 
 
     public void Find(IReadOnlyList<Key> keys, Entry?[] found)
     {
+        Loop.MustNotBlock("a read of the table");
         try
         {
             reader.Find(keys, found);
@@ -41,6 +43,7 @@ internal sealed class MonitoredReader(IEntryReader reader, ReadErrors errors) : 
 
     private Cursor Scan(Key from, Key? to, bool needsValues)
     {
+        Loop.MustNotBlock("a scan of the table");
         try
         {
             return new Cursor(ReopeningCursor.Scan(reader, from, to, needsValues), from, to, errors);

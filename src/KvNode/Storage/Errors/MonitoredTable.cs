@@ -1,5 +1,6 @@
 using KvNode.Storage.Tables;
 using KvNode.Storage.Trees;
+using KvPlatform.Loops;
 
 namespace KvNode.Storage.Errors;
 
@@ -22,6 +23,7 @@ internal class MonitoredTable(IEntryTable table, ReadErrors errors) : Forwarding
 
     protected override IEntryReader Open(Func<IEntryReader> open)
     {
+        Loop.MustNotBlock("a read of the table");
         try
         {
             return new MonitoredReader(open(), errors);
@@ -45,6 +47,7 @@ internal class MonitoredTable(IEntryTable table, ReadErrors errors) : Forwarding
 
         public Entry? Find(Key key)
         {
+            Loop.MustNotBlock("a read of the table");
             try
             {
                 return _table.Find(key);
@@ -58,7 +61,11 @@ internal class MonitoredTable(IEntryTable table, ReadErrors errors) : Forwarding
 
         public bool TryPeek(Key key, out Entry? entry) => _table.TryPeek(key, out entry);
 
-        public void Apply(IReadOnlyList<Entry> entries, long sequenceNr) => _table.Apply(entries, sequenceNr);
+        public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
+        {
+            Loop.MustNotBlock("a write to the table");
+            _table.Apply(entries, sequenceNr);
+        }
 
         public long Flush() => _table.Flush();
 

@@ -57,6 +57,7 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
             akka.actor.storage-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<FinderMailbox>()}}"
             kv {
               node { host = "{{address[0]}}", remote-port = {{address[1]}}, data = "{{hardware.Name}}" }
+              node.loops = off
               ring.nodes = "{{string.Join(",", Ring)}}"
               ring.join = "{{string.Join(",", Join)}}"
               ring.allow-split-transactions = on

@@ -1,0 +1,60 @@
+using Akka.Actor.Setup;
+using KvPlatform.Loops;
+
+namespace KvNode.Runtime;
+
+/// <summary>
+/// The <see cref="Loop"/>s of one actor system. A system that is created without them, such as the cluster's, runs the
+/// same actors in the pool. Thread-safe.
+/// </summary>
+internal sealed class NodeLoops : Setup, IDisposable
+{
+    private readonly Loop[] _loops;
+    private uint _dealt;
+
+    /// <summary>Starts the threads.</summary>
+    public NodeLoops(int count)
+    {
+        _loops = new Loop[count];
+        try
+        {
+            for (var i = 0; i < count; i++)
+                _loops[i] = new Loop($"loop {i + 1}");
+        }
+        catch
+        {
+            Dispose();
+            throw;
+        }
+    }
+
+    public static NodeLoops None { get; } = new(0);
+
+    public IReadOnlyList<Loop> All => _loops;
+
+    public static NodeLoops Of(ActorSystem system) => Of(system.Settings);
+
+    public static NodeLoops Of(Akka.Actor.Settings settings) => settings.Setup.Get<NodeLoops>().GetOrElse(None);
+
+    /// <summary>The index of the caller's loop. Other threads get the loops in turn. 0 without loops.</summary>
+    public int Choose() => _loops.Length <= 1 ? 0
+        : Array.IndexOf(_loops, Loop.Current) is >= 0 and var own ? own
+        : NextIndex();
+
+    /// <summary>Queues work for the caller's loop. Other threads' work goes to the first, where it gathers.</summary>
+    public void Queue(IThreadPoolWorkItem work, WorkKind kind)
+    {
+        if (_loops.Length == 0)
+            ThreadPool.UnsafeQueueUserWorkItem(work, preferLocal: kind != WorkKind.Gathering);
+        else
+            _loops[Math.Max(0, Array.IndexOf(_loops, Loop.Current))].Post(work, kind);
+    }
+
+    public void Dispose()
+    {
+        foreach (var loop in _loops)
+            loop?.Dispose();
+    }
+
+    private int NextIndex() => (int)(Interlocked.Increment(ref _dealt) % (uint)_loops.Length);
+}
