@@ -3,6 +3,7 @@ using KvNode.Files;
 using KvNode.Lifecycle;
 using KvNode.Logging;
 using KvNode.Remoting;
+using KvNode.Storage;
 using KvNode.Storage.Journals;
 
 namespace KvNode.Hosting;
@@ -65,7 +66,8 @@ internal static class AkkaLayer
             ? $"provider-name = PostgreSQL.15, connection-string = {ConfigLayers.Quote(database.ConnectionString)}, "
                 + $"default.schema-name = {ConfigLayers.Quote(database.Schema)}"
             : $"provider-name = SQLite.MS, connection-string = {ConfigLayers.Quote(JournalFile.ConnectionTo(file))}, "
-                + $"auto-initialize = {(IsElsewhere(settings) ? "on" : "off")}";
+                + $"auto-initialize = {(IsElsewhere(settings) ? "on" : "off")}"
+                + (IsElsewhere(settings) ? "" : $", plugin-dispatcher = {StorageDispatchers.Journal}");
     }
 
     /// <summary>True for a custom journal database, in which <see cref="JournalFile"/> has created no table.</summary>

@@ -20,6 +20,7 @@ internal sealed class NodeLoops : Setup, IDisposable
         {
             for (var i = 0; i < count; i++)
                 _loops[i] = new Loop($"loop {i + 1}");
+            Journal = count > 0 ? new JournalThreads() : null;
         }
         catch
         {
@@ -31,6 +32,9 @@ internal sealed class NodeLoops : Setup, IDisposable
     public static NodeLoops None { get; } = new(0);
 
     public IReadOnlyList<Loop> All => _loops;
+
+    /// <summary>Null without loops.</summary>
+    public JournalThreads? Journal { get; }
 
     public static NodeLoops Of(ActorSystem system) => Of(system.Settings);
 
@@ -54,6 +58,7 @@ internal sealed class NodeLoops : Setup, IDisposable
     {
         foreach (var loop in _loops)
             loop?.Dispose();
+        Journal?.Dispose();
     }
 
     private int NextIndex() => (int)(Interlocked.Increment(ref _dealt) % (uint)_loops.Length);

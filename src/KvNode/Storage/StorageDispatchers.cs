@@ -11,4 +11,17 @@ internal static class StorageDispatchers
 
     /// <summary>For the first row loader.</summary>
     public const string Lookup = "akka.actor.lookup-dispatcher";
+
+    /// <summary>For a journal plugin that leaves all its waiting to the writer thread.</summary>
+    public const string Journal = "akka.actor.journal-dispatcher";
+
+    /// <summary>The journal's actors share the thread of such a plugin. Any other plugin might hold them up.</summary>
+    public static string OfJournal(ActorSystem system)
+    {
+        var config = system.Settings.Config;
+        var plugin = config.GetString("akka.persistence.journal.plugin", "");
+        return plugin.Length > 0 && config.GetString($"{plugin}.plugin-dispatcher", "") == Journal
+            ? Journal
+            : Akka.Dispatch.Dispatchers.DefaultDispatcherId;
+    }
 }

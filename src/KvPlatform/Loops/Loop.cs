@@ -15,6 +15,7 @@ internal sealed class Loop : IDisposable
     [ThreadStatic]
     private static Loop? _own;
 
+    private readonly bool _mayBlock;
     private readonly ConcurrentQueue<Item> _posted = new();
     private readonly ManualResetEventSlim _bell = new(initialState: false, spinCount: 0);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -33,14 +34,18 @@ internal sealed class Loop : IDisposable
     private volatile bool _isDisposed;
     private bool _hasEnded;
 
-    public Loop(string name)
+    /// <param name="mayBlock">Its work may block, so it is never <see cref="Current"/>, and gets no other.</param>
+    public Loop(string name, bool mayBlock = false)
     {
         Name = name;
+        _mayBlock = mayBlock;
         StartThread();
     }
 
     /// <summary>The loop on which the caller runs; null on any other thread.</summary>
-    public static Loop? Current => _own;
+    public static Loop? Current => _own is { _mayBlock: false } loop ? loop : null;
+
+    public bool IsOwnThread => _own == this;
 
     public string Name { get; }
 
@@ -101,7 +106,7 @@ internal sealed class Loop : IDisposable
 
     public void Post(IThreadPoolWorkItem work, WorkKind kind = WorkKind.Prompt)
     {
-        if (_own == this)
+        if (IsOwnThread)
             Take(new Item(work, kind));
         else
             PostForNextTurn(work, kind);
@@ -115,6 +120,16 @@ internal sealed class Loop : IDisposable
         Wake();
         if (Volatile.Read(ref _hasEnded))
             PassOnPosted();
+    }
+
+    /// <summary>
+    /// Lets the prompt work that is queued run before the caller goes on with something long. Does nothing on another
+    /// thread. Only for a loop that may block.
+    /// </summary>
+    public void RunQueued()
+    {
+        for (var left = MaxInTurn; left > 0 && IsOwnThread && _prompt.TryDequeue(out var item); left--)
+            item.Work.Execute();
     }
 
     /// <summary>Does not wait for the thread.</summary>
@@ -188,7 +203,7 @@ internal sealed class Loop : IDisposable
             Volatile.Write(ref _steps, _steps + 1);
             _running = item.Work;
             item.Work.Execute();
-            if (_own != this)
+            if (!IsOwnThread)
                 return false;
             _running = null;
             ExecutionContext.Restore(clean);

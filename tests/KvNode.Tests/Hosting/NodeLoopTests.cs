@@ -33,7 +33,7 @@ public sealed class NodeLoopTests : IDisposable
     public async Task It_serves_many_connections_and_its_loops_end_with_it(string loops, string journal)
     {
         await using var node = await Start($"kv.node.loops={loops}", $"kv.storage.journal={journal}");
-        var all = NodeLoops.Of(node.System).All;
+        var (all, threads) = (NodeLoops.Of(node.System).All, NodeLoops.Of(node.System).Journal);
 
         await Task.WhenAll(Enumerable.Range(0, 8).Select(async caller =>
         {
@@ -49,6 +49,8 @@ public sealed class NodeLoopTests : IDisposable
 
         Assert.All(all, loop => Assert.True(loop.Position.Steps > 0));
         await Task.WhenAll(all.Select(loop => loop.Ended)).WaitAsync(Eventually.Patience);
+        Assert.Equal(loops != "off", threads?.Actors.Position.Steps > 0);
+        await (threads?.Ended ?? Task.CompletedTask).WaitAsync(Eventually.Patience);
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using Akka.Configuration;
 using Akka.Persistence;
 using Akka.Persistence.Journal;
 using KvNode.Lifecycle;
+using KvNode.Runtime;
 using KvNode.Storage.Journals;
 
 namespace KvNode.Storage.Segments;
@@ -14,6 +15,7 @@ namespace KvNode.Storage.Segments;
 internal sealed class SegmentJournal : AsyncWriteJournal
 {
     private readonly SegmentLog _log = (SegmentLog)JournalSetup.StoreOf(Context.System)!;
+    private readonly NodeLoops _loops = NodeLoops.Of(Context.System);
 
     /// <summary>Each call continues the one before, so a recovery cannot miss a write that has timed out.</summary>
     private Task _lastCall = Task.CompletedTask;
@@ -26,18 +28,18 @@ internal sealed class SegmentJournal : AsyncWriteJournal
         string persistenceId, long fromSequenceNr, CancellationToken cancellationToken) =>
         Queue(() => _log.Highest(persistenceId), cancellationToken);
 
-    /// <summary>Akka calls it once it has read the highest number, on any thread.</summary>
-    public override Task ReplayMessagesAsync(
+    /// <summary>Akka calls it once it has read the highest number, on any thread, which may be the actor's.</summary>
+    public override async Task ReplayMessagesAsync(
         IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,
         Action<IPersistentRepresentation> recoveryCallback)
     {
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         var left = max;
         _log.Replay(persistenceId, (number, group) =>
         {
             if (number >= fromSequenceNr && number <= toSequenceNr && left-- > 0)
                 recoveryCallback(new Persistent(group, number, persistenceId));
         });
-        return Task.CompletedTask;
     }
 
     /// <returns>Null, which rejects no write.</returns>
@@ -74,8 +76,7 @@ internal sealed class SegmentJournal : AsyncWriteJournal
     /// <summary>The log blocks on the disk, so it is not called in the actor's turn.</summary>
     private Task<T> Queue<T>(Func<T> call, CancellationToken cancellationToken)
     {
-        var queued = _lastCall.ContinueWith(
-            _ => call(), cancellationToken, TaskContinuationOptions.LazyCancellation, TaskScheduler.Default);
+        var queued = JournalThreads.WriteAfter(_loops, _lastCall, call, cancellationToken);
         _lastCall = queued;
         return queued;
     }
