@@ -14,6 +14,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 
 namespace KvHttp;
 
@@ -42,8 +43,8 @@ internal static class ListenerHost
             .AddRoutingCore()
             .RemoveAll<IConnectionListenerFactory>()
             .AddSingleton<SocketTransportFactory>()
-            .AddSingleton<IConnectionListenerFactory>(services => new LimitedTransport(
-                services.GetRequiredService<SocketTransportFactory>(), limit, settings.TimeProvider))
+            .AddSingleton<IConnectionListenerFactory>(services =>
+                new LimitedTransport(SocketsOf(services, node, settings.TimeProvider), limit, settings.TimeProvider))
             .Configure<RouteOptions>(options => options.SuppressCheckForUnhandledSecurityMetadata = true)
             .Configure<KestrelServerOptions>(kestrel.Configure)
             .Configure<SocketTransportOptions>(kestrel.Configure)
@@ -59,6 +60,13 @@ internal static class ListenerHost
             builder.Services.AddRoles(secure, refusals);
         return builder.Build();
     }
+
+    private static IConnectionListenerFactory SocketsOf(IServiceProvider services, NodeParts node, TimeProvider time) =>
+        node.NextLoop is { } nextLoop
+            ? new LoopTransport(
+                services.GetRequiredService<IOptions<SocketTransportOptions>>().Value,
+                services.GetRequiredService<IMemoryPoolFactory<byte>>(), nextLoop, time)
+            : services.GetRequiredService<SocketTransportFactory>();
 
     /// <summary>
     /// Selects this node's meters and the runtime's, since a process may run several nodes. Skips those that would

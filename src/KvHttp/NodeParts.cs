@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using KvHttp.Reports;
+using KvPlatform.Loops;
 
 namespace KvHttp;
 
@@ -30,4 +31,9 @@ internal sealed record NodeParts
 
     /// <summary>The node's zone and partitions now. Called from any thread.</summary>
     public required Func<RingShare> Share { get; init; }
+
+    /// <summary>
+    /// Gives the loop that reads a new connection, or null for the pool. Without it, Kestrel uses its own sockets.
+    /// </summary>
+    public Func<Loop?>? NextLoop { get; init; }
 }

@@ -19,6 +19,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
 
     public void Map(NodeParts node, int httpsPort, CancellationToken stopping)
     {
+        application.Use(RouteThreads.Choose);
         application.UseRouting();
         var grants = settings.Secure is { } secure ? UseAccessControl(secure, httpsPort) : GrantCheck.AllowAll;
         var ring = node.Ring;

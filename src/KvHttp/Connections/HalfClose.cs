@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace KvHttp.Connections;
 
@@ -13,8 +14,9 @@ internal static class HalfClose
     public static ConnectionDelegate Allow(ConnectionDelegate next) => connection =>
     {
         connection.ConnectionClosed = CancellationToken.None;
+        var slot = connection.Features.GetRequiredFeature<ConnectionSlot>();
         connection.Transport =
-            new Transport(new LateEndReader(connection.Transport.Input), connection.Transport.Output);
+            new Transport(new LateEndReader(connection.Transport.Input, slot), connection.Transport.Output);
         return next(connection);
     };
 

@@ -1,15 +1,16 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
+using KvPlatform.Loops;
 
 namespace KvHttp.Connections;
 
 /// <summary>
 /// Reports the end of the input only after the caller has examined all earlier bytes. Kestrel's body readers treat the
-/// end as a disconnect, even when the whole body arrived with it. It also returns a connection to the thread pool
-/// after a loop has written a response, or a client that pipelines requests could keep that loop.
+/// end as a disconnect, even when the whole body arrived with it. It also moves a request to the thread pool if that
+/// is there already when a loop has answered the last one, or a client that pipelines requests could keep the loop.
 /// </summary>
-internal sealed class LateEndReader(PipeReader inner) : PipeReader
+internal sealed class LateEndReader(PipeReader inner, ConnectionSlot slot) : PipeReader
 {
     /// <summary>True when the caller has examined all bytes of the last read.</summary>
     private bool _wantsMore = true;
@@ -31,8 +32,10 @@ internal sealed class LateEndReader(PipeReader inner) : PipeReader
     public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
         var read = inner.ReadAsync(cancellationToken);
-        var seen = read.IsCompletedSuccessfully ? new ValueTask<ReadResult>(Seen(read.Result)) : WaitAsync(read);
-        return Thread.CurrentThread.IsThreadPoolThread ? seen : ResumeElsewhere<ReadResult>.After(seen);
+        if (!read.IsCompletedSuccessfully)
+            return WaitAsync(read);
+        var seen = new ValueTask<ReadResult>(Seen(read.Result));
+        return slot.IsBusy || Loop.Current is null ? seen : ResumeElsewhere<ReadResult>.After(seen);
     }
 
     public override void AdvanceTo(SequencePosition consumed)

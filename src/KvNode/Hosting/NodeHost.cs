@@ -115,7 +115,7 @@ public sealed class NodeHost : IAsyncDisposable
         try
         {
             var config = AkkaLayer.For(settings);
-            loops = new NodeLoops(settings.Loops);
+            loops = new NodeLoops(settings.Loops, config.GetInt("akka.remote.dot-netty.tcp.reader-threads") > 0);
             if (AkkaLayer.JournalOfCustomStorage(settings) is { } journal)
                 JournalFile.Prepare(journal, settings.Storage.Fsync);
             var files = storage as FolderStorage;

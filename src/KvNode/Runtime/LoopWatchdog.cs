@@ -24,7 +24,6 @@ internal sealed class LoopWatchdog
     private readonly ConcurrentDictionary<string, bool> _reported = new();
     private long _steps;
     private int _checks;
-    private volatile string? _whyNotReady;
 
     internal LoopWatchdog(Loop loop, ILoggingAdapter log)
     {
@@ -34,7 +33,7 @@ internal sealed class LoopWatchdog
     }
 
     /// <summary>Null unless the loop is stuck.</summary>
-    public string? WhyNotReady => _whyNotReady;
+    public string? WhyNotReady => _loop.IsStuck ? $"the thread '{_loop.Name}' is stuck: see the log" : null;
 
     /// <summary>Watches the node's loops from the scheduler's thread, which depends on none of them.</summary>
     public static void Start(NodeContext node)
@@ -55,12 +54,12 @@ internal sealed class LoopWatchdog
         _steps = steps;
         if (_checks == MaxChecks)
         {
-            _whyNotReady = $"the thread '{_loop.Name}' is stuck: see the log";
+            _loop.IsStuck = true;
             _log.Error(LifecycleEvents.LoopStuck, _loop.Name, MaxChecks * Interval.TotalSeconds, Describe(work!));
         }
-        else if (_checks == 0 && _whyNotReady is not null)
+        else if (_checks == 0 && _loop.IsStuck)
         {
-            _whyNotReady = null;
+            _loop.IsStuck = false;
             _log.Info(LifecycleEvents.LoopRuns, _loop.Name);
         }
     }

@@ -11,15 +11,17 @@ internal sealed class NodeLoops : Setup, IDisposable
 {
     private readonly Loop[] _loops;
     private uint _dealt;
+    private uint _sockets;
 
     /// <summary>Starts the threads.</summary>
-    public NodeLoops(int count)
+    /// <param name="readSockets">False = .NET's poller and the pool read all sockets.</param>
+    public NodeLoops(int count, bool readSockets = true)
     {
         _loops = new Loop[count];
         try
         {
             for (var i = 0; i < count; i++)
-                _loops[i] = new Loop($"loop {i + 1}");
+                _loops[i] = new Loop($"loop {i + 1}", readsSockets: readSockets);
             Journal = count > 0 ? new JournalThreads() : null;
         }
         catch
@@ -35,6 +37,8 @@ internal sealed class NodeLoops : Setup, IDisposable
 
     /// <summary>Null without loops.</summary>
     public JournalThreads? Journal { get; }
+
+    public bool ReadSockets => Array.Exists(_loops, loop => loop.Poller is not null);
 
     public static NodeLoops Of(ActorSystem system) => Of(system.Settings);
 
@@ -52,6 +56,14 @@ internal sealed class NodeLoops : Setup, IDisposable
             ThreadPool.UnsafeQueueUserWorkItem(work, preferLocal: kind != WorkKind.Gathering);
         else
             _loops[Math.Max(0, Array.IndexOf(_loops, Loop.Current))].Post(work, kind);
+    }
+
+    /// <summary>The loops get the sockets in turn, but not while they are stuck: probes must still get in.</summary>
+    /// <returns>Null if no loop can read another socket.</returns>
+    public Loop? ForSocket()
+    {
+        var able = Array.FindAll(_loops, loop => loop is { Poller: not null, IsStuck: false });
+        return able.Length == 0 ? null : able[Interlocked.Increment(ref _sockets) % (uint)able.Length];
     }
 
     public void Dispose()

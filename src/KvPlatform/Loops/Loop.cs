@@ -35,11 +35,21 @@ internal sealed class Loop : IDisposable
     private bool _hasEnded;
 
     /// <param name="mayBlock">Its work may block, so it is never <see cref="Current"/>, and gets no other.</param>
-    public Loop(string name, bool mayBlock = false)
+    /// <param name="readsSockets">It serves <see cref="LoopStream"/>s, if the system allows that.</param>
+    public Loop(string name, bool mayBlock = false, bool readsSockets = false)
     {
         Name = name;
         _mayBlock = mayBlock;
-        StartThread();
+        Poller = readsSockets ? SocketPoller.TryCreate() : null;
+        try
+        {
+            StartThread();
+        }
+        catch
+        {
+            Poller?.Dispose();
+            throw;
+        }
     }
 
     /// <summary>The loop on which the caller runs; null on any other thread.</summary>
@@ -54,6 +64,16 @@ internal sealed class Loop : IDisposable
 
     /// <summary>Gets what <see cref="MustNotBlock"/> was called for, on the calling thread.</summary>
     public Action<string>? OnBlocked { get; set; }
+
+    /// <summary>Set by whoever watches the loop. It should then get no new sockets.</summary>
+    public bool IsStuck
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>Null if it reads no sockets.</summary>
+    public SocketPoller? Poller { get; }
 
     /// <summary>Completes when the loop has let go of its thread and all that it holds.</summary>
     public Task Ended => _ended.Task;
@@ -163,24 +183,27 @@ internal sealed class Loop : IDisposable
         End();
     }
 
+    /// <summary>Sleeps unless there is work, and looks at the sockets in any case.</summary>
     private void Wait()
     {
-        if (_prompt.Count + _gathering.Count > 0)
-            return;
+        var isIdle = _prompt.Count + _gathering.Count == 0;
         // A full fence: either this thread sees the work, or its poster sees the sleep.
-        Interlocked.Exchange(ref _isAsleep, true);
-        if (_posted.IsEmpty && !_isDisposed)
-        {
-            _bell.Wait();
+        Interlocked.Exchange(ref _isAsleep, isIdle);
+        var timeout = isIdle && _posted.IsEmpty && !_isDisposed ? Timeout.Infinite : 0;
+        if (Poller is not null)
+            Poller.Poll(timeout);
+        else if (timeout != 0 && _bell.Wait(timeout))
             _bell.Reset();
-        }
-
         Volatile.Write(ref _isAsleep, false);
     }
 
     private void Wake()
     {
-        if (Interlocked.Exchange(ref _isAsleep, false))
+        if (!Interlocked.Exchange(ref _isAsleep, false))
+            return;
+        if (Poller is not null)
+            Poller.Wake();
+        else
             _bell.Set();
     }
 
@@ -222,6 +245,7 @@ internal sealed class Loop : IDisposable
         while (_prompt.TryDequeue(out var item) || _gathering.TryDequeue(out item))
             ToPool(item.Work);
         PassOnPosted();
+        Poller?.Dispose();
         _ended.SetResult();
     }
 

@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using KvHttp.Tests.Access;
 using KvHttp.Traffic;
+using KvPlatform.Loops;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -12,6 +13,10 @@ internal sealed class Listener : IAsyncDisposable
 {
     /// <summary>One for all listeners, since creating it takes longer than most of their tests.</summary>
     private static readonly ActorSystem Actors = ActorSystem.Create("http");
+
+    /// <summary>Likewise.</summary>
+    private static readonly Loop Sockets =
+        new("sockets", readsSockets: Environment.GetEnvironmentVariable("KV_LOOPS") != "off");
 
     private readonly IActorRef[] _scripted;
 
@@ -63,6 +68,7 @@ internal sealed class Listener : IAsyncDisposable
             Memory = new MemoryBudget(long.MaxValue),
             OnRefused = (_, _) => { },
             Share = () => new(Zone: null, []),
+            NextLoop = Sockets.Poller is null ? null : () => Sockets,
         };
         IActorRef[] scripted = [node.Front, node.Reporter];
         node = adapt?.Invoke(node) ?? node;

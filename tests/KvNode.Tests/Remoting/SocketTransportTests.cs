@@ -21,7 +21,7 @@ public sealed class SocketTransportTests : ActorTest
     private readonly SocketTransport _far;
 
     public SocketTransportTests()
-        : base(ConfigLayers.Reference) => (_near, _far) = (Transport(), Transport());
+        : base(ConfigLayers.Reference, loops: 1) => (_near, _far) = (Transport(), Transport());
 
     [Fact]
     public async Task Frames_of_all_sizes_arrive_in_order()
@@ -34,6 +34,26 @@ public sealed class SocketTransportTests : ActorTest
 
         foreach (var size in sizes)
             Assert.Equal(size, (await received.Next<InboundPayload>()).Payload.Length);
+    }
+
+    [Fact]
+    [OnlyOn(Systems.Linux)]
+    public async Task A_loop_reads_small_frames_and_the_pool_large_ones()
+    {
+        var (sender, received) = await Connect();
+
+        for (var round = 0; round < 2; round++)
+        {
+            await Eventually.Holds(() => IsReadOnLoop(size: 100), "a loop reads a small frame");
+            Assert.False(await IsReadOnLoop(MaxFrame));
+        }
+
+        async Task<bool> IsReadOnLoop(int size)
+        {
+            await Until(() => sender.Write(ByteString.CopyFrom(new byte[size])));
+            await received.Next<InboundPayload>();
+            return received.Reader is not null;
+        }
     }
 
     [Fact]

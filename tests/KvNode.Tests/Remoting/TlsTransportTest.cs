@@ -1,9 +1,11 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Akka.Configuration;
 using Akka.Event;
 using Akka.Remote.Transport;
 using KvNode.Remoting.Sockets;
 using KvNode.Remoting.Tls;
+using KvNode.Runtime;
 
 namespace KvNode.Tests.Remoting;
 
@@ -11,18 +13,21 @@ namespace KvNode.Tests.Remoting;
 public abstract class TlsTransportTest : ActorTest
 {
     private readonly List<SocketTransport> _transports = [];
+    private readonly ConcurrentQueue<string> _blocked = new();
 
     protected TlsTransportTest()
-        : base(ConfigLayers.Reference)
+        : base(ConfigLayers.Reference, loops: 1)
     {
         Sys.EventStream.Subscribe(TestActor, typeof(Error));
         Sys.EventStream.Subscribe(TestActor, typeof(Warning));
+        NodeLoops.Of(Sys).All[0].OnBlocked = _blocked.Enqueue;
     }
 
     protected override void AfterAll()
     {
         Assert.True(Task.WhenAll(_transports.Select(one => one.Shutdown())).Wait(TimeSpan.FromSeconds(20)));
         base.AfterAll();
+        Assert.Empty(_blocked);
     }
 
     /// <param name="claimed">The host that the caller claims to be.</param>

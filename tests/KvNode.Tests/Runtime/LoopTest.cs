@@ -1,21 +1,11 @@
-using Akka.Actor.Setup;
-using Akka.TestKit.Xunit2;
 using KvNode.Runtime;
 using KvPlatform.Loops;
 
 namespace KvNode.Tests.Runtime;
 
 /// <summary>A test with an actor system that has two loops.</summary>
-public abstract class LoopTest : TestKit
+public abstract class LoopTest() : ActorTest(TestConfig.Local, loops: 2)
 {
-    protected LoopTest()
-        : base(ActorSystemSetup.Create(
-            new NodeLoops(count: 2),
-            BootstrapSetup.Create().WithConfig(
-                Akka.Configuration.ConfigurationFactory.ParseString("akka.test.single-expect-default = 20s")
-                    .WithFallback(TestConfig.Local).WithFallback(DefaultConfig)))) =>
-        Sys.RegisterOnTermination(NodeLoops.Of(Sys).Dispose);
-
     private protected IReadOnlyList<Loop> Loops => NodeLoops.Of(Sys).All;
 
     private protected static void On(Loop loop, Action run) => loop.Post(new Akka.Dispatch.ActionRunnable(run));

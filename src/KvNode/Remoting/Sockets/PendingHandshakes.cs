@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace KvNode.Remoting.Sockets;
 
 /// <summary>
@@ -8,10 +6,10 @@ namespace KvNode.Remoting.Sockets;
 /// </summary>
 internal sealed class PendingHandshakes(int max)
 {
-    private readonly List<Socket> _sockets = [];
+    private readonly List<Stream> _sockets = [];
 
     /// <returns>The connection that the caller must close to make room, if any.</returns>
-    public Socket? Add(Socket socket)
+    public Stream? Add(Stream socket)
     {
         lock (_sockets)
         {
@@ -25,7 +23,7 @@ internal sealed class PendingHandshakes(int max)
     }
 
     /// <returns>False when the connection has had to give way.</returns>
-    public bool Remove(Socket socket)
+    public bool Remove(Stream socket)
     {
         lock (_sockets)
             return _sockets.Remove(socket);

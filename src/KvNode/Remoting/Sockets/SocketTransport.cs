@@ -6,6 +6,7 @@ using Akka.Remote.Transport;
 using Google.Protobuf;
 using KvNode.Lifecycle;
 using KvNode.Remoting.Tls;
+using KvNode.Runtime;
 using KvPlatform.Loops;
 
 namespace KvNode.Remoting.Sockets;
@@ -183,9 +184,10 @@ internal sealed class SocketTransport : Transport, IDisposable
 
     private async Task WelcomeAsync(Socket socket, IAssociationEventListener events)
     {
-        if (_pending.Add(socket) is { } oldest)
+        var stream = new LoopStream(socket, NodeLoops.Of(System).ForSocket());
+        if (_pending.Add(stream) is { } oldest)
         {
-            oldest.Dispose();
+            await oldest.DisposeAsync();
             _log.Warning(RemotingEvents.TooManyPending, _settings.MaxPendingHandshakes, _settings.Name);
         }
 
@@ -193,7 +195,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         try
         {
             from = (IPEndPoint)socket.RemoteEndPoint!;
-            if (await AdmitAsync(socket, from) is { } connection)
+            if (await AdmitAsync(stream, from) is { } connection)
             {
                 events.Notify(new InboundAssociation(connection));
                 return;
@@ -208,17 +210,16 @@ internal sealed class SocketTransport : Transport, IDisposable
             // Not logged: the caller may not be a node, and PeerTls has already logged a failed handshake.
         }
 
-        _pending.Remove(socket);
-        socket.Dispose();
+        _pending.Remove(stream);
+        await stream.DisposeAsync();
     }
 
     /// <returns>Null when the caller is not a node, or has dialled another one.</returns>
-    private async Task<SocketConnection?> AdmitAsync(Socket socket, IPEndPoint from)
+    private async Task<SocketConnection?> AdmitAsync(LoopStream inner, IPEndPoint from)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(_ending.Token);
         timeout.CancelAfter(_settings.ConnectionTimeout);
-        socket.NoDelay = true;
-        var inner = new NetworkStream(socket, ownsSocket: true);
+        inner.Socket.NoDelay = true;
         var tls = _tls is null ? null : await _tls.AcceptAsync(inner, from.Address.ToString(), _log, timeout.Token);
         var stream = tls?.Stream ?? inner;
         var greeting = await Handshake.ReadAsync(stream, timeout.Token);
@@ -234,7 +235,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         if (tls is not null)
             await tls.IdentifyAsync(caller.Host, timeout.Token);
         var remote = new Address(SchemeIdentifier, System.Name, from.Address.ToString(), from.Port);
-        return _pending.Remove(socket) ? Begin(inner, tls, remote, greeting, verify: null) : null;
+        return _pending.Remove(inner) ? Begin(inner, tls, remote, greeting, verify: null) : null;
     }
 
     private SocketConnection Begin(
