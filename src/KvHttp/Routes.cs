@@ -16,10 +16,12 @@ namespace KvHttp;
 internal sealed class Routes(WebApplication application, HttpSettings settings, ILogger log)
 {
     private readonly RequestRunner _runner = new(settings, log);
+    private Func<HttpContext, ValueTask>? _entity;
 
     public void Map(NodeParts node, int httpsPort, CancellationToken stopping)
     {
         application.Use(RouteThreads.Choose);
+        application.Use(SkipRouting);
         application.UseRouting();
         var grants = settings.Secure is { } secure ? UseAccessControl(secure, httpsPort) : GrantCheck.AllowAll;
         var ring = node.Ring;
@@ -39,33 +41,26 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var pages = new PageReader(settings, ring, node.Front, admission, log);
         var keys = new KeysRoute(settings, ring, grants, pages, admission);
         var deletion = new DeletionRoute(settings, grants, check, pages, batches, node.Memory, node.Meter);
-        var admin = new AdminRoute(settings, grants, node.Reporter, node.Health, log);
         var watch = new WatchRoute(settings, ring, grants, node.Front, admission, log, stopping);
-        var health = new HealthRoute(settings, ring, node.Health);
-        var metrics = new MetricsRoute(application.Services.GetRequiredService<MeterReader>());
         var limited = LimitOfClients();
 
-        MapStore("/v0/entity", entity.HandleAsync).Require(Role.Read);
+        _entity = OfStore(entity.HandleAsync);
+        Map(EntityRoute.Path, _entity).Require(Role.Read);
         MapStore("/v0/batch", batch.HandleAsync).Require(Role.Read);
         MapStore("/v0/transaction", transaction.HandleAsync).Require(Role.Read);
         MapStore("/v0/view", view.HandleAsync).Require(Role.Read);
         MapStore("/v0/entities", RoutePolicies.GetOrHead(range.HandleAsync)).Require(Role.Read);
         MapStore("/v0/keys", RoutePolicies.ReadOrDelete(keys.HandleAsync, deletion.HandleAsync)).Require(Role.Read);
         MapStore(ServerEvents.Route, RoutePolicies.GetOrHead(watch.HandleAsync)).Require(Role.Read);
-        Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync)).Require(Role.Monitor);
-        Map("/v0/replicas", RoutePolicies.GetOrHead(admin.ReplicasAsync)).Require(Role.Read);
-        Map("/v0/ring", RoutePolicies.GetWithoutQuery(new RingRoute(node.Share).HandleAsync)).Require(Role.Read);
-        Map("/v0/access", RoutePolicies.GetWithoutQuery(new AccessRoute(grants).HandleAsync)).Require(Role.Any);
-        Map("/health/live", RoutePolicies.GetWithoutQuery(health.LiveAsync)).AllowAnonymous();
-        Map("/health/ready", RoutePolicies.GetOrHead(health.ReadyAsync)).AllowAnonymous();
-        Map("/metrics", RoutePolicies.GetWithoutQuery(metrics.HandleAsync)).Require(Role.Monitor);
-        foreach (var (path, file) in WebFiles.Load())
-            Map(path, RoutePolicies.GetWithoutQuery(file.HandleAsync)).AllowAnonymous();
+        MapOthers(node, grants);
         // A fallback route would be a candidate for every path, and allocate for each request.
         application.Run(RefuseAsync);
 
         IEndpointConventionBuilder MapStore(string path, Func<HttpContext, ValueTask> route) =>
-            Map(path, RoutePolicies.OwnRing(RoutePolicies.PlainOrChunked(limited(route))));
+            Map(path, OfStore(route));
+
+        Func<HttpContext, ValueTask> OfStore(Func<HttpContext, ValueTask> route) =>
+            RoutePolicies.OwnRing(RoutePolicies.PlainOrChunked(limited(route)));
     }
 
     /// <summary>
@@ -93,6 +88,30 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         static Measurement<long> SizeOf(string name, WindowGroup window) =>
             new(window.Size, new KeyValuePair<string, object?>("window", name));
     }
+
+    /// <summary>The routes that reach no coordinator.</summary>
+    private void MapOthers(NodeParts node, GrantCheck grants)
+    {
+        var admin = new AdminRoute(settings, grants, node.Reporter, node.Health, log);
+        var health = new HealthRoute(settings, node.Ring, node.Health);
+        var metrics = new MetricsRoute(application.Services.GetRequiredService<MeterReader>());
+        Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync)).Require(Role.Monitor);
+        Map("/v0/replicas", RoutePolicies.GetOrHead(admin.ReplicasAsync)).Require(Role.Read);
+        Map("/v0/ring", RoutePolicies.GetWithoutQuery(new RingRoute(node.Share).HandleAsync)).Require(Role.Read);
+        Map("/v0/access", RoutePolicies.GetWithoutQuery(new AccessRoute(grants).HandleAsync)).Require(Role.Any);
+        Map("/health/live", RoutePolicies.GetWithoutQuery(health.LiveAsync)).AllowAnonymous();
+        Map("/health/ready", RoutePolicies.GetOrHead(health.ReadyAsync)).AllowAnonymous();
+        Map("/metrics", RoutePolicies.GetWithoutQuery(metrics.HandleAsync)).Require(Role.Monitor);
+        foreach (var (path, file) in WebFiles.Load())
+            Map(path, RoutePolicies.GetWithoutQuery(file.HandleAsync)).AllowAnonymous();
+    }
+
+    /// <summary>Most requests are for an entry. Without access control, they need nothing of the routing.</summary>
+    private RequestDelegate SkipRouting(RequestDelegate next) => settings.Secure is not null
+        ? next
+        : context => context.Request.Path.Value == EntityRoute.Path
+            ? _runner.RunAsync(context, EntityRoute.Path, _entity!)
+            : next(context);
 
     private GrantCheck UseAccessControl(SecureSettings secure, int httpsPort)
     {

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using KvHttp.Logging;
+using KvPlatform.Loops;
 
 namespace KvHttp.Batches;
 
@@ -17,11 +18,17 @@ internal sealed class BatchRun(
     private readonly List<ITimer> _timers = [];
 
     /// <summary>
-    /// The operations that can go on, from any thread. Its reader continues in the pool: after the last reply it
-    /// encodes megabytes, which must not hold up a loop.
+    /// The operations that can go on, from any thread. Its reader continues in the pool, or, if the batch has begun on
+    /// a loop, changes threads by itself.
     /// </summary>
-    private readonly Channel<RunningOperation> _woken =
-        Channel.CreateUnbounded<RunningOperation>(new() { SingleReader = true });
+    private readonly Channel<RunningOperation> _woken = Channel.CreateUnbounded<RunningOperation>(
+        new() { SingleReader = true, AllowSynchronousContinuations = Loop.Current is not null });
+
+    /// <summary>Where the batch has begun; null = in the pool.</summary>
+    private readonly Loop? _loop = Loop.Current;
+
+    /// <summary>The bytes of the values that the operations have found.</summary>
+    private long _found;
 
     private List<BatchedRequest> _unsent = [];
     private BatchResult[] _results = [];
@@ -38,6 +45,9 @@ internal sealed class BatchRun(
     public required BatchTurn Turn { get; init; }
 
     public required IResultSink? Sink { get; init; }
+
+    /// <summary>A small batch can find megabytes, and no loop may encode those.</summary>
+    private bool HasLargeResults => _found > MemoryBudget.SmallLease;
 
     public static ProblemDocument NotStarted(in EntityOptions options, TimeSpan retryAfter) => Problems.Unavailable(
         $"the operation did not start within the timeout of {(long)options.Timeout.TotalMilliseconds} ms",
@@ -58,6 +68,9 @@ internal sealed class BatchRun(
             if (!_woken.Reader.TryPeek(out _))
                 Sink?.Flush();
             await _woken.Reader.WaitToReadAsync();
+            // The replier's stack is no place to go on. On the loop, the other replies of this turn gather first.
+            if (_loop is not null)
+                await new ThreadSwitch(HasLargeResults ? null : _loop);
             while (_woken.Reader.TryRead(out var running))
             {
                 if (running.Request is null)
@@ -67,6 +80,8 @@ internal sealed class BatchRun(
             }
 
             Turn.Trim();
+            if (HasLargeResults)
+                await Loop.Leave();
         }
     }
 
@@ -197,6 +212,7 @@ internal sealed class BatchRun(
     private void Finish(RunningOperation running, BatchResult result)
     {
         _results[running.Index] = result;
+        _found += result.Entry?.Value.Length ?? 0;
         Sink?.Add(running.Index, result);
         _finished++;
         Turn.End(running.Operation);

@@ -15,16 +15,19 @@ internal sealed class Metric
 
     private static readonly KeyValuePair<string, object?>[] Overflow = [new("otel.metric.overflow", "true")];
 
-    private readonly ConcurrentDictionary<KeyValuePair<string, object?>[], MetricSeries> _series =
+    private readonly ConcurrentDictionary<KeyValuePair<string, object?>[], Tagged> _series =
         new(TagComparer.Instance);
 
-    private readonly ConcurrentDictionary<KeyValuePair<string, object?>[], MetricSeries>
+    private readonly ConcurrentDictionary<KeyValuePair<string, object?>[], Tagged>
         .AlternateLookup<ReadOnlySpan<KeyValuePair<string, object?>>> _byTags;
 
     private readonly string _help;
     private readonly MetricKind _kind;
     private readonly bool _isObserved;
     private readonly IReadOnlyList<double> _bounds;
+
+    /// <summary>The series of the last measurement. Null for an observable instrument, whose series go.</summary>
+    private volatile Tagged? _last;
 
     public Metric(Instrument instrument)
     {
@@ -40,9 +43,18 @@ internal sealed class Metric
 
     public void Record(double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
-        if (!_byTags.TryGetValue(tags, out var series))
-            series = _series.GetOrAdd(_series.Count < MaxSeries ? tags.ToArray() : Overflow, _ => NewSeries());
-        series.Record(value);
+        // Equal texts are mostly the same object, so comparing them costs far less than hashing them.
+        if (_last is { } last && TagComparer.Instance.Equals(tags, last.Tags))
+        {
+            last.Series.Record(value);
+            return;
+        }
+
+        if (!_byTags.TryGetValue(tags, out var found))
+            found = _series.GetOrAdd(_series.Count < MaxSeries ? tags.ToArray() : Overflow, NewSeries);
+        found.Series.Record(value);
+        if (!_isObserved)
+            _last = found;
     }
 
     /// <summary>
@@ -59,7 +71,7 @@ internal sealed class Metric
     {
         text.Header(Name, _help, _kind);
         foreach (var (labels, series) in _series
-            .Select(one => (Labels: LabelsOf(one.Key), Series: one.Value))
+            .Select(one => (Labels: LabelsOf(one.Key), one.Value.Series))
             .OrderBy(one => one.Labels, StringComparer.Ordinal))
         {
             series.WriteTo(text, Name, labels);
@@ -77,5 +89,8 @@ internal sealed class Metric
     private static string LabelsOf(KeyValuePair<string, object?>[] tags) =>
         string.Join(',', tags.Select(tag => MetricsText.Label(MetricName.Label(tag.Key), tag.Value)));
 
-    private MetricSeries NewSeries() => _kind == MetricKind.Histogram ? new HistogramSeries(_bounds) : new SumSeries();
+    private Tagged NewSeries(KeyValuePair<string, object?>[] tags) =>
+        new(tags, _kind == MetricKind.Histogram ? new HistogramSeries(_bounds) : new SumSeries());
+
+    private sealed record Tagged(KeyValuePair<string, object?>[] Tags, MetricSeries Series);
 }

@@ -8,12 +8,15 @@ internal static class EntityReply
 {
     private const string Octets = "application/octet-stream";
 
+    /// <summary>The last response's date, which most of the next ones share.</summary>
+    private static volatile HttpDate? _date;
+
     public static ValueTask WriteAsync(
         HttpContext context, ClientRequest request, ClientReply reply, TimeProvider time)
     {
         var status = StatusOf.Reply(request, reply);
         if (reply.From > 0)
-            context.Response.Headers["Kv-Acks"] = $"{reply.Acks}/{reply.From}";
+            context.Response.Headers["Kv-Acks"] = AcksOf(reply);
 
         switch (reply)
         {
@@ -105,11 +108,18 @@ internal static class EntityReply
         var text = EntityTag.Of(tag);
         var modified = Math.Min(tag.Milliseconds / 1000, now);
         headers.ETag = text;
-        headers.Date = DateOf(now);
-        headers.LastModified = DateOf(modified);
+        var date = _date is { } last && last.Seconds == now ? last : _date = new HttpDate(now, DateOf(now));
+        headers.Date = date.Text;
+        headers.LastModified = modified == now ? date.Text : DateOf(modified);
         return (text, modified);
     }
 
+    /// <summary>The usual quorum needs no new text.</summary>
+    private static string AcksOf(ClientReply reply) =>
+        reply is { Acks: 2, From: 3 } ? "2/3" : $"{reply.Acks}/{reply.From}";
+
     private static string DateOf(long unixSeconds) =>
         DateTimeOffset.FromUnixTimeSeconds(unixSeconds).ToString("r", CultureInfo.InvariantCulture);
+
+    private sealed record HttpDate(long Seconds, string Text);
 }

@@ -61,6 +61,31 @@ public sealed class LoopTransportTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData(10, true)]
+    [InlineData(100_000, false)]
+    public async Task A_small_batch_is_answered_on_the_loop_unless_it_finds_large_values(int size, bool isOnLoop)
+    {
+        // The header Server-Timing reads the clock as the response begins.
+        var time = new WatchedTime();
+        var settings = Listener.Settings with { TimeProvider = time, ServerTiming = true };
+        await using var listener = await StartAsync(settings);
+        await listener.SendAsync("PUT", "/v0/entity?id=k0", new string('v', size));
+        using var client = await listener.ConnectAsync();
+
+        await Eventually.Holds(
+            async () =>
+            {
+                await client.SendAsync(Batch.Request(Batch.Gets(count: 3)));
+                Assert.Equal(200, (await client.ReadAsync()).Status);
+                Assert.InRange((await client.ReadChunksAsync()).Sum(chunk => chunk.Length), size, 2 * size + 1000);
+                return _onLoop.Last();
+            },
+            "a small batch begins on the loop");
+
+        Assert.Equal(isOnLoop, time.WasReadOnLoop);
+    }
+
     [Fact]
     public async Task A_connection_outlives_its_loop()
     {
@@ -88,6 +113,17 @@ public sealed class LoopTransportTests : IDisposable
 
     private Task<Listener> StartAsync(HttpSettings? settings = null) => Listener.StartAsync(
         settings, node => node with { NextLoop = () => _loop, Front = new WatchedFront(node.Front, _onLoop) });
+
+    private sealed class WatchedTime : TimeProvider
+    {
+        public bool WasReadOnLoop { get; private set; }
+
+        public override long GetTimestamp()
+        {
+            WasReadOnLoop = Loop.Current is not null;
+            return base.GetTimestamp();
+        }
+    }
 
     private sealed class WatchedFront(IActorRef front, ConcurrentQueue<bool> onLoop) : ReplyRef
     {
