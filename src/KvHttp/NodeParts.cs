@@ -36,4 +36,7 @@ internal sealed record NodeParts
     /// Gives the loop that reads a new connection, or null for the pool. Without it, Kestrel uses its own sockets.
     /// </summary>
     public Func<Loop?>? NextLoop { get; init; }
+
+    /// <summary>Times the wait for a coordinator's reply; null = the listener's time provider does.</summary>
+    public TimeProvider? Deadlines { get; init; }
 }

@@ -28,7 +28,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var admission = new Admission(settings, ring, node.Memory, node.OnRefused, stopping);
         AddMetrics(node.Meter, admission);
         var check = new EntityCheck(settings, ring);
-        var gate = new EntityGate(settings, ring, node.Front, log);
+        var gate = new EntityGate(settings, ring, node.Front, log, node.Deadlines);
         var discards = new DiscardPace(settings);
         var entity = new EntityRoute(settings, grants, check, gate, admission, discards);
         var batches = new BatchRunner(settings, ring, gate, admission, node.Meter, log);

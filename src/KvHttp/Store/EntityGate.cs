@@ -4,7 +4,9 @@ using KvHttp.Logging;
 namespace KvHttp.Store;
 
 /// <summary>Passes admitted requests to the front, and sees to it that each gets a reply.</summary>
-internal sealed class EntityGate(HttpSettings settings, LiveRing ring, IActorRef front, ILogger log)
+/// <param name="deadlines">See <see cref="NodeParts.Deadlines"/>.</param>
+internal sealed class EntityGate(
+    HttpSettings settings, LiveRing ring, IActorRef front, ILogger log, TimeProvider? deadlines = null)
 {
     /// <summary>A coordinator replies at its own deadline; if still silent this much later, it has failed.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
@@ -36,7 +38,7 @@ internal sealed class EntityGate(HttpSettings settings, LiveRing ring, IActorRef
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     private async ValueTask<ClientReply> AskAsync(ClientRequest request, bool mayUseLoop)
     {
-        var pending = new PendingReply(front, settings.TimeProvider, mayUseLoop);
+        var pending = new PendingReply(front, deadlines ?? settings.TimeProvider, mayUseLoop);
         return ReplyOf(request, await pending.AskAsync(request, TimeoutFor(request)));
     }
 

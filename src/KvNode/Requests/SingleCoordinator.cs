@@ -7,7 +7,7 @@ internal sealed class SingleCoordinator : UntypedActor, ICoordinator
 {
     private readonly IScheduler _scheduler = Context.System.Scheduler;
     private readonly RunningRequest _running;
-    private ICancelable? _timer;
+    private DueTimes.DueMessage? _timer;
 
     private SingleCoordinator(RunningRequest running)
     {

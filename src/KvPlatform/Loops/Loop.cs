@@ -23,6 +23,7 @@ internal sealed class Loop : IDisposable
     // Only the loop's thread touches these.
     private readonly Queue<Item> _prompt = new();
     private readonly Queue<Item> _gathering = new();
+    private readonly TimerWheel _timers;
 
     private volatile IThreadPoolWorkItem? _running;
     private long _steps;
@@ -40,6 +41,7 @@ internal sealed class Loop : IDisposable
     {
         Name = name;
         _mayBlock = mayBlock;
+        _timers = new TimerWheel(this);
         Poller = readsSockets ? SocketPoller.TryCreate() : null;
         try
         {
@@ -86,6 +88,11 @@ internal sealed class Loop : IDisposable
         else
             ToPool(work);
     }
+
+    /// <summary>Sets a timer of the caller's loop, which rings once, on that loop, up to 10 ms late.</summary>
+    /// <returns>Null on any other thread.</returns>
+    public static ITimer? TrySetTimer(TimeSpan delay, TimerCallback callback, object? state) =>
+        Current?._timers.Add(delay, callback, state);
 
     /// <summary>Whoever awaits it on a loop goes on in the pool.</summary>
     public static ThreadSwitch Leave() => new(target: null, isNeeded: Current is not null);
@@ -173,6 +180,7 @@ internal sealed class Loop : IDisposable
             Wait();
             while (_posted.TryDequeue(out var posted))
                 Take(posted);
+            _timers.Advance();
             if (!RunTurn(clean))
             {
                 Interlocked.Decrement(ref _aside);
@@ -189,7 +197,7 @@ internal sealed class Loop : IDisposable
         var isIdle = _prompt.Count + _gathering.Count == 0;
         // A full fence: either this thread sees the work, or its poster sees the sleep.
         Interlocked.Exchange(ref _isAsleep, isIdle);
-        var timeout = isIdle && _posted.IsEmpty && !_isDisposed ? Timeout.Infinite : 0;
+        var timeout = isIdle && _posted.IsEmpty && !_isDisposed ? _timers.TimeLeft : 0;
         if (Poller is not null)
             Poller.Poll(timeout);
         else if (timeout != 0 && _bell.Wait(timeout))
@@ -240,6 +248,7 @@ internal sealed class Loop : IDisposable
 
     private void End()
     {
+        _timers.RingAll();
         _own = null;
         Interlocked.Exchange(ref _hasEnded, true);
         while (_prompt.TryDequeue(out var item) || _gathering.TryDequeue(out item))

@@ -1,4 +1,5 @@
 using KvNode.Clock;
+using KvNode.Requests;
 using KvNode.Runtime;
 using KvPlatform.Loops;
 
@@ -76,6 +77,20 @@ public sealed class LoopDispatcherTests : LoopTest
         ExpectMsgAllOf(["read", Loops[0].Name]);
         store.Disk.Set();
         ExpectMsgAllOf([true, true]);
+    }
+
+    [Fact]
+    public void A_deadline_that_a_loop_has_set_rings_unless_it_is_cancelled()
+    {
+        var (test, now) = (TestActor, Sys.Scheduler.MonotonicClock);
+
+        On(Loops[1], () =>
+        {
+            Sys.Scheduler.TellAt(now - TimeSpan.FromSeconds(1), test, "cancelled").Cancel();
+            Sys.Scheduler.TellAt(now + TimeSpan.FromMilliseconds(30), test, "due");
+        });
+
+        ExpectMsg("due");
     }
 
     private IActorRef Spawn(Loop loop)

@@ -30,7 +30,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     private HashSet<int>? _abandoned;
 
     private bool _isSendDue;
-    private ICancelable? _timer;
+    private DueTimes.DueMessage? _timer;
     private TimeSpan _timerDue = Never;
 
     /// <summary>No request has a message scheduled before this.</summary>
