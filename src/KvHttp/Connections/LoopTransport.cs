@@ -40,15 +40,15 @@ internal sealed class LoopTransport(
                     socket.NoDelay = options.NoDelay;
                     return new LoopConnection(socket, nextLoop(), memory, options);
                 }
+                catch (Exception e) when (socket is not null && e is SocketException or IOException)
+                {
+                    // The client has gone already.
+                    socket.Dispose();
+                }
                 catch (Exception e) when (e is ObjectDisposedException
                     or SocketException { SocketErrorCode: SocketError.OperationAborted })
                 {
                     return null;
-                }
-                catch (SocketException) when (socket is not null)
-                {
-                    // The client has gone already.
-                    socket.Dispose();
                 }
                 catch (SocketException)
                 {

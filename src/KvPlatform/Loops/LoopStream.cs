@@ -6,8 +6,9 @@ namespace KvPlatform.Loops;
 
 /// <summary>
 /// A socket's stream whose reads wait in a <see cref="Loop"/>'s poller, and go on on that loop. Each read takes one
-/// system call, and each waits for the loop's next turn, so no socket can keep the loop. Writes are .NET's, which sends
-/// at once while the kernel has room. Without a poller it is a plain stream. Use only its asynchronous methods.
+/// system call, and beyond <see cref="BytesInTurn"/> each waits for the loop's next turn, so no socket can keep the
+/// loop. Writes are .NET's, which sends at once while the kernel has room. Without a poller it is a plain stream. Use
+/// only its asynchronous methods.
 /// </summary>
 /// <remarks>
 /// It never lets .NET wait for input. That would add the socket to .NET's poller for good, whose thread then wakes for
@@ -33,6 +34,8 @@ internal sealed class LoopStream : NetworkStream, IValueTaskSource, IThreadPoolW
     /// <summary>The reader has waited since its last receive. An empty read thus does not cost a second turn.</summary>
     private bool _hasTurn;
 
+    private long _leftInTurn;
+
     /// <param name="socket">Connected. The stream owns it.</param>
     public LoopStream(Socket socket, Loop? loop)
         : base(socket, ownsSocket: true)
@@ -55,32 +58,16 @@ internal sealed class LoopStream : NetworkStream, IValueTaskSource, IThreadPoolW
         set => Volatile.Write(ref field, value);
     } = true;
 
-    /// <summary>An empty read waits for input, but may also end without any.</summary>
-    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
-    {
-        while (!_isDetached)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            if (!_hasTurn)
-            {
-                var cancel = cancellationToken.UnsafeRegister(static self => ((LoopStream)self!).OnInput(false), this);
-                await WaitAsync().ConfigureAwait(false);
-                cancel.Unregister();
-                _hasTurn = true;
-            }
-            else if (buffer.IsEmpty)
-            {
-                return 0;
-            }
-            else if (TryReceive(buffer.Span) is { } count)
-            {
-                return count;
-            }
-        }
+    /// <summary>Reads follow each other in one turn until they have got this much. 0 = one read in each turn.</summary>
+    public int BytesInTurn { get; init; }
 
-        return await base.ReadAsync(buffer, cancellationToken).ConfigureAwait(false);
-    }
+    /// <summary>An empty read waits for input, but may also end without any.</summary>
+    public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+        ReceiveAsync(buffer, SocketFlags.None, cancellationToken);
+
+    /// <summary>A read that leaves its bytes in the socket.</summary>
+    public ValueTask<int> PeekAsync(Memory<byte> buffer, CancellationToken cancellation) =>
+        ReceiveAsync(buffer, SocketFlags.Peek, cancellation);
 
     public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
         ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
@@ -132,8 +119,40 @@ internal sealed class LoopStream : NetworkStream, IValueTaskSource, IThreadPoolW
         Detach();
     }
 
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
+    private async ValueTask<int> ReceiveAsync(
+        Memory<byte> buffer, SocketFlags flags, CancellationToken cancellationToken)
+    {
+        while (!_isDetached)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (!_hasTurn)
+            {
+                var cancel = cancellationToken.UnsafeRegister(static self => ((LoopStream)self!).OnInput(false), this);
+                await WaitAsync().ConfigureAwait(false);
+                cancel.Unregister();
+                _hasTurn = true;
+            }
+            else if (buffer.IsEmpty)
+            {
+                return 0;
+            }
+            else if (TryReceive(buffer.Span, flags) is { } count)
+            {
+                return count;
+            }
+        }
+
+        return flags == SocketFlags.None
+            ? await base.ReadAsync(buffer, cancellationToken).ConfigureAwait(false)
+            : await Socket.ReceiveAsync(buffer, flags, cancellationToken).ConfigureAwait(false);
+    }
+
     private ValueTask WaitAsync()
     {
+        if (_leftInTurn > 0 && _mayHaveInput && !IsInPool && _loop!.IsOwnThread)
+            return default;
+        _leftInTurn = BytesInTurn;
         _turn.Reset();
         var turn = new ValueTask(this, _turn.Version);
         lock (_lock)
@@ -153,12 +172,12 @@ internal sealed class LoopStream : NetworkStream, IValueTaskSource, IThreadPoolW
     }
 
     /// <returns>Null if nothing has arrived.</returns>
-    private int? TryReceive(Span<byte> buffer)
+    private int? TryReceive(Span<byte> buffer, SocketFlags flags)
     {
         _hasTurn = false;
         // Before the receive, so that input which arrives after it is not forgotten.
         Interlocked.Exchange(ref _mayHaveInput, false);
-        var count = Socket.Receive(buffer, SocketFlags.None, out var error);
+        var count = Socket.Receive(buffer, flags, out var error);
         if (error == SocketError.WouldBlock)
             return null;
         if (error != SocketError.Success)
@@ -167,8 +186,9 @@ internal sealed class LoopStream : NetworkStream, IValueTaskSource, IThreadPoolW
             throw new IOException($"cannot read from {_name}: {cause.Message}", cause);
         }
 
+        _leftInTurn -= count;
         // A shorter read has emptied the socket.
-        if (count == buffer.Length)
+        if (count == buffer.Length || flags == SocketFlags.Peek)
             _mayHaveInput = true;
         return count;
     }

@@ -57,6 +57,40 @@ public sealed class LoopStreamTests : IDisposable
     }
 
     [Fact]
+    public async Task A_stream_may_read_several_times_in_a_turn_but_only_up_to_its_limit()
+    {
+        using var stream = new LoopStream(_client, _loop) { IsInPool = false, BytesInTurn = 3 };
+        var buffer = new byte[1];
+        var wasAtOnce = new List<bool>();
+
+        await await Work.On(_loop, async () =>
+        {
+            _stream.Socket.Send(new byte[7]);
+            for (var i = 0; i < 7; i++)
+            {
+                var read = stream.ReadAsync(buffer).AsTask();
+                wasAtOnce.Add(read.IsCompleted);
+                await read.WaitAsync(Eventually.Patience).ConfigureAwait(false);
+            }
+        });
+
+        Assert.Equal([false, true, true, false, true, true, false], wasAtOnce);
+    }
+
+    [Fact]
+    public async Task A_peek_waits_in_the_loops_poller_and_leaves_the_input()
+    {
+        var first = new byte[2];
+        var peek = _stream.PeekAsync(first, CancellationToken.None).AsTask();
+
+        _client.Send([7]);
+
+        Assert.Equal((1, 7), (await peek.WaitAsync(Eventually.Patience), first[0]));
+        Assert.Equal(1, (await ReadAsync()).Count);
+        Assert.Equal(1, Pollers.Watching(_stream.Socket));
+    }
+
+    [Fact]
     public async Task An_end_that_arrives_with_the_last_bytes_is_seen_and_leaves_the_output_open()
     {
         await Work.On(_loop, () =>

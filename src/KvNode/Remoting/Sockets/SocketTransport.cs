@@ -184,17 +184,19 @@ internal sealed class SocketTransport : Transport, IDisposable
 
     private async Task WelcomeAsync(Socket socket, IAssociationEventListener events)
     {
-        var stream = new LoopStream(socket, NodeLoops.Of(System).ForSocket());
-        if (_pending.Add(stream) is { } oldest)
-        {
-            await oldest.DisposeAsync();
-            _log.Warning(RemotingEvents.TooManyPending, _settings.MaxPendingHandshakes, _settings.Name);
-        }
-
+        LoopStream? stream = null;
         IPEndPoint? from = null;
         try
         {
             from = (IPEndPoint)socket.RemoteEndPoint!;
+            // A peer speaks for many clients, so it gets more of each turn than one of them.
+            stream = new(socket, NodeLoops.Of(System).ForSocket()) { BytesInTurn = SocketConnection.MostOnLoop };
+            if (_pending.Add(stream) is { } oldest)
+            {
+                await oldest.DisposeAsync();
+                _log.Warning(RemotingEvents.TooManyPending, _settings.MaxPendingHandshakes, _settings.Name);
+            }
+
             if (await AdmitAsync(stream, from) is { } connection)
             {
                 events.Notify(new InboundAssociation(connection));
@@ -208,6 +210,12 @@ internal sealed class SocketTransport : Transport, IDisposable
         catch (Exception e) when (Dialer.IsFailure(e))
         {
             // Not logged: the caller may not be a node, and PeerTls has already logged a failed handshake.
+        }
+
+        if (stream is null)
+        {
+            socket.Dispose();
+            return;
         }
 
         _pending.Remove(stream);

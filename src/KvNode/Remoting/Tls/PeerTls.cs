@@ -1,5 +1,4 @@
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
@@ -40,10 +39,10 @@ internal sealed class PeerTls(IPeerTrust trust) : Setup
     /// <summary>The caller's name is still unchecked: call <see cref="TlsConnection.IdentifyAsync"/>.</summary>
     /// <param name="address">The caller's address, for the log.</param>
     public async Task<TlsConnection> AcceptAsync(
-        NetworkStream connection, string address, ILoggingAdapter log, CancellationToken cancellation)
+        LoopStream connection, string address, ILoggingAdapter log, CancellationToken cancellation)
     {
         var first = new byte[1];
-        if (await connection.Socket.ReceiveAsync(first, SocketFlags.Peek, cancellation) == 0)
+        if (await connection.PeekAsync(first, cancellation) == 0)
             throw new EndOfStreamException();
         if (first[0] != TlsMismatchException.HandshakeRecord)
         {
