@@ -6,9 +6,9 @@ namespace KvNode.Storage.Buffered;
 /// <remarks>
 /// A row read before a newer entry of its key was flushed must not be served once that entry has left the buffers. To
 /// ensure this, a reader calls <see cref="Reserve"/> before reading, and a flush calls <see cref="Overtake"/> after
-/// committing its entries to the table and before they leave the buffers. Both take the same lock. If Reserve runs
-/// first, Overtake finds the slot and stores the newer entry, which <see cref="Fill"/> never replaces with an older
-/// row. If Overtake runs first, the read follows the commit and returns that entry or a newer one.
+/// committing its entries to the table and before they leave the buffers. Both begin under the same lock. If Reserve
+/// runs first, Overtake finds the slot and stores the newer entry, which <see cref="Fill"/> never replaces with an
+/// older row. If Overtake begins first, the read follows the commit and returns that entry or a newer one.
 /// </remarks>
 /// <param name="limit">The size limit of unpinned rows, in bytes.</param>
 internal sealed class RowCache(long limit)
@@ -82,14 +82,20 @@ internal sealed class RowCache(long limit)
     }
 
     /// <summary>Updates cached rows with flushed entries, before those leave the buffers.</summary>
+    /// <remarks>
+    /// The replicas take the lock on a loop, so the scan holds it only for one row at a time. It meets every row that
+    /// is cached from its start to its end. A row that was dropped meanwhile has no size, and nobody reads it again.
+    /// </remarks>
     public void Overtake(EntryBuffer flushed)
     {
-        lock (_gate)
+        using var rows = BeginScan();
+        while (rows.MoveNext())
         {
-            foreach (var (key, row) in _rows)
+            var (key, row) = rows.Current;
+            if (flushed.Find(key) is not { } entry)
+                continue;
+            lock (_gate)
             {
-                if (flushed.Find(key) is not { } entry)
-                    continue;
                 if (flushed.WasPurged(key))
                     row.Replace(entry);
                 else
@@ -97,9 +103,16 @@ internal sealed class RowCache(long limit)
                 if (row.Size > 0)
                     Charge(row);
             }
-
-            DropOldest();
         }
+
+        lock (_gate)
+            DropOldest();
+    }
+
+    private IEnumerator<KeyValuePair<Key, CachedRow>> BeginScan()
+    {
+        lock (_gate)
+            return _rows.GetEnumerator();
     }
 
     private void Charge(CachedRow row)
