@@ -1,4 +1,5 @@
 using System.Threading.Tasks.Sources;
+using Akka.Dispatch;
 using KvPlatform.Loops;
 
 namespace KvHttp.Store;
@@ -24,8 +25,7 @@ internal sealed class PendingReply(IActorRef front, TimeProvider time, bool mayU
     public ValueTask<object> AskAsync(ClientRequest request, TimeSpan timeout)
     {
         _timer = time.CreateTimer(
-            static self => ((PendingReply)self!).End(ReceiveTimeout.Instance),
-            this, timeout, Timeout.InfiniteTimeSpan);
+            static self => ((PendingReply)self!).OnTimeout(), this, timeout, Timeout.InfiniteTimeSpan);
         front.Tell(request, this);
         return new ValueTask<object>(this, _reply.Version);
     }
@@ -47,6 +47,15 @@ internal sealed class PendingReply(IActorRef front, TimeProvider time, bool mayU
     public override string ToString() => "the response to a request for an entry";
 
     protected override void OnMessage(object message, IActorRef? sender) => End(message);
+
+    /// <summary>After a pause, the coordinator's deadline is due too. Its reply says why, so it goes first.</summary>
+    private void OnTimeout()
+    {
+        if (Loop.Current is { } loop)
+            loop.Post(new ActionRunnable(() => End(ReceiveTimeout.Instance)), WorkKind.Gathering);
+        else
+            End(ReceiveTimeout.Instance);
+    }
 
     private void End(object outcome)
     {

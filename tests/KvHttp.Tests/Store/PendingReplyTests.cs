@@ -1,4 +1,5 @@
 using KvHttp.Store;
+using KvPlatform.Loops;
 
 namespace KvHttp.Tests.Store;
 
@@ -26,6 +27,31 @@ public sealed class PendingReplyTests
         _time.Advance(Patience);
 
         Assert.Same(Reply, await _asked);
+    }
+
+    [Fact]
+    public async Task On_a_loop_a_reply_that_is_due_with_the_timeout_comes_first()
+    {
+        using var loop = new Loop("test");
+
+        loop.Post(new LoopWork(() =>
+        {
+            // A deadline takes two steps: its timer, and its coordinator.
+            loop.Post(new LoopWork(() => loop.Post(new LoopWork(() => _pending.Tell(Reply)))));
+            _time.Advance(Patience);
+        }));
+
+        Assert.Same(Reply, await _asked);
+    }
+
+    [Fact]
+    public async Task On_a_loop_the_timeout_still_comes()
+    {
+        using var loop = new Loop("test");
+
+        loop.Post(new LoopWork(() => _time.Advance(Patience)));
+
+        Assert.Same(ReceiveTimeout.Instance, await _asked.WaitAsync(Eventually.Patience));
     }
 
     [Fact]
