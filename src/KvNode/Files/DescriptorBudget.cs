@@ -24,6 +24,9 @@ internal sealed record DescriptorBudget(int Limit)
 
     public static DescriptorBudget OfProcess { get; } = new(DescriptorLimit.Read());
 
+    /// <summary>The loops that read sockets. Each has two descriptors.</summary>
+    public int Pollers { get; init; }
+
     /// <summary>How many files RocksDB may keep open; null = all.</summary>
     public int? StateFiles => Limit < Unbounded ? State : null;
 
@@ -31,7 +34,7 @@ internal sealed record DescriptorBudget(int Limit)
     public int Commands => Math.Max(MinShare, Limit / 25);
 
     /// <summary>HTTP connections, including the spare ones.</summary>
-    public int Http => Math.Max(MinShare, Limit - Runtime - State - Peers - Commands);
+    public int Http => Math.Max(MinShare, Limit - Runtime - (2 * Pollers) - State - Peers - Commands);
 
     /// <summary>How many of a node's files the process <c>akka-kv backup</c> may hold, beside its two states.</summary>
     public int HeldFiles => Math.Max(MinShare, Limit - Runtime - (2 * BackupStateFiles));

@@ -10,6 +10,7 @@ using KvNode.Runtime;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Segments;
+using KvPlatform.Loops;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode;
@@ -115,7 +116,9 @@ public sealed class NodeHost : IAsyncDisposable
         try
         {
             var config = AkkaLayer.For(settings);
-            loops = new NodeLoops(settings.Loops, config.GetInt("akka.remote.dot-netty.tcp.reader-threads") > 0);
+            loops = new NodeLoops(
+                settings.Loops, config.GetInt("akka.remote.dot-netty.tcp.reader-threads") > 0,
+                config.GetTimeSpan("akka.scheduler.tick-duration", TimerWheel.DefaultTick));
             if (AkkaLayer.JournalOfCustomStorage(settings) is { } journal)
                 JournalFile.Prepare(journal, settings.Storage.Fsync);
             var files = storage as FolderStorage;

@@ -15,13 +15,14 @@ internal sealed class NodeLoops : Setup, IDisposable
 
     /// <summary>Starts the threads.</summary>
     /// <param name="readSockets">False = .NET's poller and the pool read all sockets.</param>
-    public NodeLoops(int count, bool readSockets = true)
+    /// <param name="tick">The step of the loops' timers; null = <see cref="TimerWheel.DefaultTick"/>.</param>
+    public NodeLoops(int count, bool readSockets = true, TimeSpan? tick = null)
     {
         _loops = new Loop[count];
         try
         {
             for (var i = 0; i < count; i++)
-                _loops[i] = new Loop($"loop {i + 1}", readsSockets: readSockets);
+                _loops[i] = new Loop($"loop {i + 1}", readsSockets: readSockets, tick: tick);
             Journal = count > 0 ? new JournalThreads() : null;
         }
         catch
@@ -38,7 +39,9 @@ internal sealed class NodeLoops : Setup, IDisposable
     /// <summary>Null without loops.</summary>
     public JournalThreads? Journal { get; }
 
-    public bool ReadSockets => Array.Exists(_loops, loop => loop.Poller is not null);
+    public int Pollers => _loops.Count(loop => loop.Poller is not null);
+
+    public bool ReadSockets => Pollers > 0;
 
     public static NodeLoops Of(ActorSystem system) => Of(system.Settings);
 
@@ -49,13 +52,18 @@ internal sealed class NodeLoops : Setup, IDisposable
         : Array.IndexOf(_loops, Loop.Current) is >= 0 and var own ? own
         : NextIndex();
 
-    /// <summary>Queues work for the caller's loop. Other threads' work goes to the first, where it gathers.</summary>
-    public void Queue(IThreadPoolWorkItem work, WorkKind kind)
+    /// <summary>Queues work for the caller's loop. The work of other threads goes to the pool.</summary>
+    /// <param name="followsDisk">
+    /// The work of threads outside the pool, which end commits and lookups, goes to the first loop and gathers there.
+    /// </param>
+    public void Queue(IThreadPoolWorkItem work, WorkKind kind, bool followsDisk)
     {
-        if (_loops.Length == 0)
-            ThreadPool.UnsafeQueueUserWorkItem(work, preferLocal: kind != WorkKind.Gathering);
+        if (Array.IndexOf(_loops, Loop.Current) is >= 0 and var own)
+            _loops[own].Post(work, kind);
+        else if (followsDisk && _loops.Length > 0 && !Thread.CurrentThread.IsThreadPoolThread)
+            _loops[0].Post(work, kind);
         else
-            _loops[Math.Max(0, Array.IndexOf(_loops, Loop.Current))].Post(work, kind);
+            ThreadPool.UnsafeQueueUserWorkItem(work, preferLocal: kind != WorkKind.Gathering);
     }
 
     /// <summary>The loops get the sockets in turn, but not while they are stuck: probes must still get in.</summary>

@@ -7,8 +7,8 @@ using KvPlatform.Loops;
 namespace KvNode.Remoting.Sockets;
 
 /// <summary>
-/// Runs an actor that all requests share on whichever <see cref="Loop"/> has brought its message. Only for actors that
-/// never block. Those of a single request stay on one loop: see <see cref="LoopDispatcher"/>.
+/// Runs an actor that all requests share on whichever <see cref="Loop"/> has brought its message, else in the pool.
+/// Only for actors that never block. Those of a single request stay on one loop: see <see cref="LoopDispatcher"/>.
 /// </summary>
 internal sealed class ReaderExecutor(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)
@@ -17,6 +17,7 @@ internal sealed class ReaderExecutor(Config config, IDispatcherPrerequisites pre
     {
         var loops = NodeLoops.Of(Prerequisites.Settings);
         var kind = Config.GetBoolean("last-in-line", true) ? WorkKind.Gathering : WorkKind.Prompt;
-        return new BorrowedThreads(id, run => loops.Queue(run, kind));
+        var followsDisk = Config.GetBoolean("follows-disk");
+        return new BorrowedThreads(id, run => loops.Queue(run, kind, followsDisk));
     }
 }

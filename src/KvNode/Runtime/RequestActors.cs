@@ -36,12 +36,14 @@ internal sealed class RequestActors : IExtension
         system.GetExtension<RequestActors>() ?? system.WithExtension<RequestActors, Provider>();
 
     /// <summary>Creates an actor on the caller's loop. The parent still has to start it.</summary>
-    public IInternalActorRef Create(RequestParent parent, Props props)
+    /// <param name="inPool">Its work takes too long for a loop.</param>
+    public IInternalActorRef Create(RequestParent parent, Props props, bool inPool)
     {
         var number = Interlocked.Increment(ref _started);
         // Names from ActorOf begin with $. Range coordinators get those, under the same path.
         var path = new ChildActorPath(parent.Path, $"~{number:x}", number);
-        return new LocalActorRef(_system, props, _dispatchers[_loops.Choose()], _mailbox, parent, path);
+        var dispatcher = inPool ? _system.Dispatchers.DefaultGlobalDispatcher : _dispatchers[_loops.Choose()];
+        return new LocalActorRef(_system, props, dispatcher, _mailbox, parent, path);
     }
 
     /// <summary>Logs an actor's failure, as a supervisor does.</summary>

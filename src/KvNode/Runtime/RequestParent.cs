@@ -49,9 +49,10 @@ internal sealed class RequestParent(RequestActors actors, IActorRef owner) : Rep
     protected override IActorRef Owner => owner;
 
     /// <param name="held">Disposed when the actor has ended, however it ends.</param>
-    public IActorRef Spawn(Props props, IDisposable? held = null)
+    /// <param name="inPool">Its work takes too long for a loop.</param>
+    public IActorRef Spawn(Props props, IDisposable? held = null, bool inPool = false)
     {
-        var child = actors.Create(this, props);
+        var child = actors.Create(this, props, inPool);
         lock (_children)
             _children.Add(child.Path.Uid, (child, held));
         child.Start();

@@ -18,13 +18,13 @@ internal sealed class ActorGroup(ActorSystem system)
 
     /// <inheritdoc cref="RequestParent.Spawn" path="/param"/>
     /// <returns><see cref="ActorRefs.Nobody"/> once the group is stopped.</returns>
-    public IActorRef Spawn(Props props, IDisposable? held = null)
+    public IActorRef Spawn(Props props, IDisposable? held = null, bool inPool = false)
     {
         IActorRef actor = ActorRefs.Nobody;
         if (_isStopped)
             held?.Dispose();
         else
-            actor = _parent.Spawn(props, held);
+            actor = _parent.Spawn(props, held, inPool);
         if (_isStopped)
             _parent.Stop();
         return actor;

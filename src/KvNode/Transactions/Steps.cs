@@ -77,7 +77,7 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
             RangeEntities range => RangeCoordinator.Props(range, replyTo, _replication, ranges),
             _ => SingleCoordinator.Props(new RunningBallots(step, replyTo, ballots)),
         };
-        actors.Spawn(coordinator, lease);
+        actors.Spawn(coordinator, lease, inPool: step is RangeEntities);
     }
 
     public void Continue(RangeEntities range, RangeChunk last, Action<ClientReply> then) =>

@@ -37,11 +37,12 @@ internal sealed class Loop : IDisposable
 
     /// <param name="mayBlock">Its work may block, so it is never <see cref="Current"/>, and gets no other.</param>
     /// <param name="readsSockets">It serves <see cref="LoopStream"/>s, if the system allows that.</param>
-    public Loop(string name, bool mayBlock = false, bool readsSockets = false)
+    /// <param name="tick">The step of its timers; null = <see cref="TimerWheel.DefaultTick"/>.</param>
+    public Loop(string name, bool mayBlock = false, bool readsSockets = false, TimeSpan? tick = null)
     {
         Name = name;
         _mayBlock = mayBlock;
-        _timers = new TimerWheel(this);
+        _timers = new TimerWheel(this, tick ?? TimerWheel.DefaultTick);
         Poller = readsSockets ? SocketPoller.TryCreate() : null;
         try
         {
@@ -89,7 +90,7 @@ internal sealed class Loop : IDisposable
             ToPool(work);
     }
 
-    /// <summary>Sets a timer of the caller's loop, which rings once, on that loop, up to 10 ms late.</summary>
+    /// <summary>Sets a timer of the caller's loop, which rings once, on that loop, up to a tick late.</summary>
     /// <returns>Null on any other thread.</returns>
     public static ITimer? TrySetTimer(TimeSpan delay, TimerCallback callback, object? state) =>
         Current?._timers.Add(delay, callback, state);

@@ -4,12 +4,10 @@ namespace KvPlatform.Loops;
 /// The deadlines of one <see cref="Loop"/>, in a hashed wheel (Varghese and Lauck, 1987). Nearly all are cancelled
 /// within milliseconds, and here that takes no lock and wakes no thread. Only the loop's thread may use it.
 /// </summary>
-internal sealed class TimerWheel(Loop loop)
+/// <param name="tick">Timers ring at whole ticks, so that many share one wake-up.</param>
+internal sealed class TimerWheel(Loop loop, TimeSpan tick)
 {
-    /// <summary>In milliseconds. Timers ring at whole ticks, so that many share one wake-up.</summary>
-    private const int Tick = 10;
-
-    /// <summary>One round outlasts the usual deadlines. A later timer wakes the loop once in each round.</summary>
+    /// <summary>By default, a round outlasts the usual deadlines. A later one wakes the loop once a round.</summary>
     private const int Slots = 512;
 
     private readonly Timer?[] _slots = new Timer?[Slots];
@@ -18,7 +16,12 @@ internal sealed class TimerWheel(Loop loop)
     /// <summary>All timers up to this tick have rung. It is kept only while there are timers.</summary>
     private long _tick;
 
+    /// <summary>That of Akka's scheduler.</summary>
+    public static TimeSpan DefaultTick { get; } = TimeSpan.FromMilliseconds(10);
+
     private static double Milliseconds => TimeProvider.System.GetElapsedTime(0).TotalMilliseconds;
+
+    private double Tick { get; } = tick.TotalMilliseconds;
 
     private bool IsOwnThread => loop.IsOwnThread;
 

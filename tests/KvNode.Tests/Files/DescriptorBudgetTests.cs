@@ -13,6 +13,10 @@ public sealed class DescriptorBudgetTests
     public void Clients_get_what_the_node_does_not_need(int limit, int http, int? stateFiles) =>
         Assert.Equal((http, stateFiles), (new DescriptorBudget(limit).Http, new DescriptorBudget(limit).StateFiles));
 
+    [Fact]
+    public void Each_poller_takes_two_from_the_clients() =>
+        Assert.Equal(291 - 16, new DescriptorBudget(1024) { Pollers = 8 }.Http);
+
     [Fact, Needs(Need.Linux)]
     public void The_limit_is_that_of_the_process() => Assert.Matches(
         $"Max open files +{DescriptorBudget.OfProcess.Limit} ", LinuxProcess.Current.Limits);

@@ -43,6 +43,40 @@ public sealed class LoopDispatcherTests : LoopTest
         }
     }
 
+    [Theory]
+    [InlineData("akka.actor.link-dispatcher", "no loop")]
+    [InlineData("akka.actor.replica-dispatcher", "loop 1")]
+    [InlineData("akka.remote.default-remote-dispatcher", "no loop")]
+    public void Other_threads_wake_a_shared_actor_in_the_pool_unless_it_follows_the_disk(
+        string dispatcher, string afterDisk)
+    {
+        var actor = Sys.ActorOf(Props.Create<Runner>().WithDispatcher(dispatcher));
+        var test = TestActor;
+
+        // An actor that has not yet ended its turn takes the message where it is.
+        AwaitAssert(() =>
+        {
+            On(NodeLoops.Of(Sys).Journal!.Actors, () => actor.Tell(Where, test));
+            Assert.Equal(afterDisk, ExpectMsg<string>());
+        });
+        AwaitAssert(() =>
+        {
+            ThreadPool.QueueUserWorkItem(_ => actor.Tell(Where, test));
+            Assert.Equal("no loop", ExpectMsg<string>());
+        });
+    }
+
+    [Fact]
+    public void An_actor_with_long_work_stays_off_the_loop_that_has_started_it()
+    {
+        var test = TestActor;
+        var parent = new RequestParent(RequestActors.Of(Sys), test);
+
+        On(Loops[0], () => parent.Spawn(Props.Create<Runner>(), inPool: true).Tell(Where, test));
+
+        ExpectMsg("no loop");
+    }
+
     [Fact]
     public void A_system_without_loops_keeps_its_actors_off_those_of_another()
     {

@@ -56,6 +56,17 @@ public sealed class TimerWheelTests : IDisposable
     }
 
     [Fact]
+    public async Task A_timer_waits_for_the_tick_that_its_loop_was_given()
+    {
+        using var coarse = new Loop("coarse", tick: TimeSpan.FromDays(10_000));
+        var waiting = await Work.On(coarse, () => Set(1));
+
+        await await Work.On(_loop, () => Set(40).Rung);
+
+        Assert.False(await Work.On(coarse, () => waiting.Rung.IsCompleted));
+    }
+
+    [Fact]
     public void Another_thread_gets_no_timer() => Assert.Null(Loop.TrySetTimer(TimeSpan.Zero, _ => { }, null));
 
     private static (ITimer Timer, Task<(TimeSpan Took, Loop? Thread)> Rung) Set(int milliseconds)
