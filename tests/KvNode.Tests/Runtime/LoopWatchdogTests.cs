@@ -19,7 +19,8 @@ public sealed class LoopWatchdogTests : LoopTest
     public void A_stuck_loop_is_a_reason_not_to_be_ready_and_the_log_names_its_actor()
     {
         using var hang = new ManualResetEventSlim();
-        var actor = Sys.ActorOf(Props.Create<Runner>().WithDispatcher("akka.actor.link-dispatcher"), "sleeper");
+        var firstLoop = RequestActors.Of(Sys).DispatcherIds.First();
+        var actor = Sys.ActorOf(Props.Create<Runner>().WithDispatcher(firstLoop), "sleeper");
         var test = TestActor;
         actor.Tell(() =>
         {
