@@ -51,6 +51,7 @@ public sealed class KvSerializerTests(KvSerializerTests.Node node) : IClassFixtu
             """
             akka { actor.provider = local, loggers = [], loglevel = OFF, stdout-loglevel = OFF }
             akka.scheduler.implementation = Akka.Actor.HashedWheelTimerScheduler
+            akka.actor.default-dispatcher.executor = default-executor
             """;
 
         public ActorSystem System { get; } = ActorSystem.Create("kv", ConfigurationFactory.ParseString(Quiet)
