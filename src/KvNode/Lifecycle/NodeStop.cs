@@ -142,6 +142,8 @@ internal sealed class NodeStop : IExtension
         try
         {
             await _ended.WaitAsync(_limit, time);
+            // It follows on another thread, and whoever has stopped the node must find it completed.
+            await Ended;
         }
         catch (TimeoutException)
         {
