@@ -17,8 +17,8 @@ public sealed class PageCacheTests(WebCluster cluster, SecuredNode node) : IAsyn
     /// <summary>Shows a secret, and then loads the page a second time in the same tab.</summary>
     public async Task InitializeAsync()
     {
-        _chromium = await cluster.LaunchWithPageCache();
-        var page = await _chromium.NewPageAsync(new() { IgnoreHTTPSErrors = true });
+        _chromium = await cluster.LaunchWithPageCache(node.Folder.FileOf("node.pem"));
+        var page = await _chromium.NewPageAsync();
         await page.AddInitScriptAsync(
             "addEventListener('pageshow', event => event.persisted && localStorage.setItem('restored', 'yes'))");
         _devTools = await page.Context.NewCDPSessionAsync(page);
@@ -71,8 +71,14 @@ public sealed class PageCacheTests(WebCluster cluster, SecuredNode node) : IAsyn
 
     private async Task GoBack()
     {
+        var evicted = new TaskCompletionSource<string>();
+        _devTools.Event("Page.backForwardCacheNotUsed").OnEvent += (_, why) => evicted.TrySetResult($"{why}");
+        await _devTools.SendAsync("Page.enable");
         await _browser.Page.EvaluateAsync("setTimeout(() => history.back())");
-        await Holds("localStorage.getItem('restored') === 'yes'");
+        var restored = Holds("localStorage.getItem('restored') === 'yes'");
+        if (await Task.WhenAny(restored, evicted.Task) != restored)
+            Assert.Fail($"Chromium has not kept the page: {await evicted.Task}");
+        await restored;
     }
 
     /// <summary>Playwright's own calls lose track of a page that comes from the cache.</summary>

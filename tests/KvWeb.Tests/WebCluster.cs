@@ -1,3 +1,6 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
 namespace KvWeb.Tests;
 
 /// <summary>Three nodes as processes, and a browser to look at them; shared by all tests.</summary>
@@ -27,9 +30,12 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
     }
 
     /// <summary>Another browser, with the back/forward cache that users have and Playwright turns off.</summary>
-    internal Task<IBrowser> LaunchWithPageCache()
+    /// <param name="certificateFile">Trusted, since a certificate's error evicts a page even if it is ignored.</param>
+    internal Task<IBrowser> LaunchWithPageCache(string certificateFile)
     {
-        var options = Options("--enable-bfcache");
+        using var certificate = X509Certificate2.CreateFromPem(File.ReadAllText(certificateFile));
+        var key = Convert.ToBase64String(SHA256.HashData(certificate.PublicKey.ExportSubjectPublicKeyInfo()));
+        var options = Options("--enable-bfcache", $"--ignore-certificate-errors-spki-list={key}");
         options.IgnoreDefaultArgs = ["--disable-back-forward-cache"];
         return _playwright.Chromium.LaunchAsync(options);
     }
