@@ -24,6 +24,9 @@ internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
     /// <summary>Says which file is missing; null if none is.</summary>
     public string? HoleText => _chain.AfterHole is { } after ? Hole(after).Message : null;
 
+    /// <summary>For a reader that goes on without the files behind a missing one; null if none is missing.</summary>
+    public string? HoleWarning => HoleText is { } hole ? $"Some changes are left out: {hole}" : null;
+
     public ChangeTrailer TrailerOf(ChangeFile file) => Read([file], _ => false).Single().Trailer;
 
     /// <summary>Like <see cref="TrailerOf"/>, but reads the earlier files too if their size has changed.</summary>

@@ -9,6 +9,9 @@ internal sealed record Change(string Key, byte[]? Value, DateTimeOffset? Expires
     /// <summary>Null for a deletion, and for an entry of a snapshot.</summary>
     public KvVersion? Version { get; init; }
 
+    /// <summary>The ring time of its version, if it has one.</summary>
+    public DateTimeOffset? WrittenAt => Version is { } version ? SnapshotManifest.TimeOf(version.ToString()) : null;
+
     /// <summary>
     /// Makes it a correction, which counts only for the point whose <see cref="ChangeTrailer.Corrections"/> is the
     /// same. It puts back what a transaction after that point has replaced.

@@ -19,7 +19,7 @@ internal static class HistoryText
         else
             json.WriteBase64String("valueBase64", change.Value);
         json.WriteString("version", change.Version?.ToString());
-        json.WriteString("writtenAt", TimeOf(WrittenAt(change)));
+        json.WriteString("writtenAt", TimeOf(change.WrittenAt));
         json.WriteString("expiresAt", TimeOf(change.ExpiresAt));
         json.WriteString("undoAt", TimeOf(state.UndoAt));
     });
@@ -37,7 +37,7 @@ internal static class HistoryText
     });
 
     public static string RowOf(KeyState state) => KeyRow(
-        state.Change.Value is null ? "deleted" : "put", TimeOf(WrittenAt(state.Change)), TimeOf(state.UndoAt),
+        state.Change.Value is null ? "deleted" : "put", TimeOf(state.Change.WrittenAt), TimeOf(state.UndoAt),
         Escaping.Field(state.Change.Value ?? []));
 
     public static string RowOf(PointSummary point)
@@ -54,9 +54,6 @@ internal static class HistoryText
 
     private static string PrefixRow(string point, string puts, string deletes, string undoAt, string keys) =>
         $"{point,-TimeWidth}  {puts,7}  {deletes,7}  {undoAt,-TimeWidth}  {keys}";
-
-    private static DateTimeOffset? WrittenAt(Change change) =>
-        change.Version is { } version ? SnapshotManifest.TimeOf(version.ToString()) : null;
 
     private static string? TimeOf(DateTimeOffset? time) => time is { } known ? Cells.Time(known) : null;
 }

@@ -5,6 +5,7 @@ namespace KvCommands.Snapshots.Archive;
 /// <summary>Finds what one key has been, by reading chains from their newest files to their oldest.</summary>
 internal sealed class KeyHistory(ISnapshotStore store, string key, Progress progress)
 {
+    private readonly SnapshotCatalog _catalog = new(store);
     private long _lines;
 
     /// <param name="snapshots">Of one ring. Each has a manifest, and a prefix that the key has.</param>
@@ -37,45 +38,78 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
             yield return newer;
     }
 
-    /// <summary>Goes through the chains' spans, and drops the states that a later span has shown too.</summary>
+    private static IEnumerable<KeyState> NewestFirst(List<Change> states, DateTimeOffset? undoAt) =>
+        Enumerable.Reverse(states).Select(change => new KeyState(change, undoAt));
+
+    /// <summary>
+    /// Chains overlap, and a delayed stream stores an old state under the present time. So before a chain's first
+    /// point, it goes on at the newest point of another chain that surely holds nothing newer.
+    /// </summary>
     private IEnumerable<KeyState> Observe(IReadOnlyList<StoredSnapshot> snapshots)
     {
-        KvVersion? lowest = null;
-        KeyState? last = null;
-        // Held back until a put tells whether it is in the overlap, which may take more than one span.
-        KeyState? deletion = null;
-        foreach (var span in HistorySpan.AllOf(store, snapshots))
+        var unread = snapshots.ToList();
+        for (var end = NewestUntil(DateTimeOffset.MaxValue, unread); end is var (snapshot, last);)
         {
-            // A key's versions only rise, so all that is newer than such a put is in the overlap.
-            var overlap = lowest;
-            foreach (var state in Observe(span))
+            unread.Remove(snapshot);
+            PointInterval? later = null;
+            foreach (var interval in IntervalsUntil(snapshot, last))
             {
-                var change = state.Change;
-                if (overlap is not null && (change.Value is null || change.Version >= overlap))
-                {
-                    deletion = change.Value is null ? state : null;
-                    if (change.Version == overlap && KeyState.IsRepeat(last!.Change, change))
-                        yield return state;
-                    // This chain has skipped that put, so its last point does not come before the put.
-                    else if (change.Version > overlap && last!.UndoAt == span.Last.Point)
-                        yield return last with { UndoAt = state.UndoAt };
-                    continue;
-                }
-
-                if (deletion is not null)
-                    yield return deletion;
-                (overlap, deletion, lowest) = (null, null, change.Version ?? lowest);
-                yield return last = state;
+                foreach (var state in NewestFirst(later?.StatesAfter(interval) ?? [], interval.Point))
+                    yield return state;
+                later = interval;
             }
+
+            end = NewestUntil(later!.CompleteUntil, unread);
+            var previous = end?.Point.Point;
+            var first = later.FirstStates(Saved(snapshot), snapshot.Manifest!, previous);
+            foreach (var state in NewestFirst(first, previous))
+                yield return state;
+        }
+    }
+
+    private (StoredSnapshot Snapshot, ChangeFile Point)? NewestUntil(
+        DateTimeOffset time, List<StoredSnapshot> snapshots)
+    {
+        var ends = snapshots
+            .SelectMany(snapshot => snapshot.Changes.BranchEnds(time).Take(1), (snapshot, file) => (snapshot, file))
+            .ToList();
+        return ends.Count == 0
+            ? null
+            : PointChoice.Newest(ends.MaxBy(end => end.file.Point), snapshots, time, _catalog.TimesOf);
+    }
+
+    /// <returns>The newest first, and at least one.</returns>
+    private IEnumerable<PointInterval> IntervalsUntil(StoredSnapshot snapshot, ChangeFile last)
+    {
+        var reader = new ChainReader(store, snapshot);
+        progress.Warn(reader.HoleWarning);
+        PointInterval? interval = null;
+        string? corrections = null;
+        var files = Enumerable.Reverse(reader.PathTo(last));
+        foreach (var (file, trailer, changes) in reader.Read(files, found => found == key))
+        {
+            // A point that was cut during the save may hold a saved value that is newer than the next changes.
+            if (file.Point is { } time && (interval is null || trailer.CompleteUntil >= snapshot.Manifest!.EndedAt))
+            {
+                if (interval is not null)
+                    yield return InOrder(interval);
+                (interval, corrections) = (new(time, trailer.CompleteUntil!.Value), trailer.Corrections);
+            }
+
+            interval!.Changes.AddRange(Enumerable.Reverse(changes).Where(change => change.Point is null));
+            interval.Image ??= changes.FindLast(change => change.Point == corrections);
+            progress.Show(_lines += trailer.Lines, share: null);
         }
 
-        if (deletion is not null)
-            yield return deletion;
+        yield return InOrder(interval!);
+
+        static PointInterval InOrder(PointInterval read)
+        {
+            read.Changes.Reverse();
+            return read;
+        }
     }
 
-    private IEnumerable<KeyState> Observe(HistorySpan span)
-    {
-        progress.Warn(span.HoleWarning(store));
-        return new KeyTimeline(store, span, key, lines => progress.Show(_lines += lines, share: null)).Read();
-    }
+    private Change Saved(StoredSnapshot snapshot) => new SnapshotReader(store, snapshot.Id, snapshot.Manifest!)
+        .Read(new KeySet([key])).Select(Change.Of).SingleOrDefault(new Change(key, Value: null));
 }

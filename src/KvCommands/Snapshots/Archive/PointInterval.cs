@@ -1,56 +1,60 @@
 namespace KvCommands.Snapshots.Archive;
 
 /// <summary>What one key has become between a point and the point before it.</summary>
-/// <param name="UndoAt">The point before; null if the archive has none.</param>
-internal sealed record PointInterval(ChangeFile Point, DateTimeOffset? UndoAt)
+/// <remarks>
+/// The points' states are in order, and so are a stream's changes. But an image or a snapshot's value may lie anywhere
+/// among the changes around it, and deletions have no version. So a change that no point holds counts only if it
+/// surely lies between the two points.
+/// </remarks>
+/// <param name="Point">The point's time.</param>
+/// <param name="CompleteUntil">See <see cref="ChangeTrailer.CompleteUntil"/>.</param>
+internal sealed record PointInterval(DateTimeOffset Point, DateTimeOffset CompleteUntil)
 {
     /// <summary>The oldest first.</summary>
     public List<Change> Changes { get; } = [];
 
-    /// <summary>What the point holds instead of the last change; null if it has no image of the key.</summary>
+    /// <summary>
+    /// What the point holds instead of the last change; null if it has no image of the key. An image hides the
+    /// transactions that the stream has reported too early, and may hold a plain write that it has yet to report.
+    /// </summary>
     public Change? Image { get; set; }
 
-    /// <inheritdoc cref="ChangeTrailer.CompleteUntil"/>
-    public DateTimeOffset? CompleteUntil { get; init; }
-
-    /// <summary>What the point holds; null if that is what the point before holds.</summary>
-    public Change? Outcome => Image ?? Changes.LastOrDefault();
-
-    /// <summary>
-    /// Moves changes across the point, so that this interval ends with its <see cref="Image"/>. An image hides the
-    /// transactions that the stream has reported too early. It may also hold a plain write that the stream reports
-    /// only after the point, or never.
-    /// </summary>
-    /// <param name="later">The changes between this point and the next.</param>
-    /// <param name="wasAbsent">Tells whether the key had no value when this interval began.</param>
-    public void EndAtImage(List<Change> later, Func<bool> wasAbsent)
+    /// <param name="previous">The interval before, in the same chain.</param>
+    /// <returns>The oldest first. A state may be repeated.</returns>
+    public List<Change> StatesAfter(PointInterval previous)
     {
-        if (Image is not { } image)
-            return;
-        List<Change> all = [.. Changes, .. later];
-        // A key's versions only rise.
-        var end = image.Value is null
-            ? EndOfAbsence(all, wasAbsent)
-            : all.FindLastIndex(change => change.Version <= image.Version) + 1;
-        Changes.Clear();
-        Changes.AddRange([.. all[..end], image]);
-        later.Clear();
-        later.AddRange(all[end..]);
+        if (previous.Image is not { } image)
+            return UpToPoint(Changes, Changes.LastOrDefault());
+
+        // Unless another change follows, the one that the image has hidden shows again.
+        List<Change> changes = [.. previous.Changes.TakeLast(1), .. Changes];
+        var later = changes.SkipWhile(change =>
+            !(image.Version is null ? change.WrittenAt > previous.Point : change.Version > image.Version));
+        return UpToPoint([.. later], changes.LastOrDefault());
     }
 
-    /// <summary>
-    /// A deletion has no version, so the image stands for the nearest one, an earlier one first. But it follows every
-    /// put from before the cut, even if the stream has skipped the deletion.
-    /// </summary>
-    private int EndOfAbsence(List<Change> all, Func<bool> wasAbsent)
+    /// <summary>Like <see cref="StatesAfter"/>, for a chain's first interval, in which its snapshot was saved.</summary>
+    /// <param name="saved">What the snapshot holds.</param>
+    /// <param name="previous">A point of another chain, from before <see cref="CompleteUntil"/>; null for none.</param>
+    public List<Change> FirstStates(Change saved, SnapshotManifest save, DateTimeOffset? previous)
     {
-        var last = Changes.FindLastIndex(change => change.Value is null);
-        var held = all.FindLastIndex(change =>
-            change.Version is { } version && SnapshotManifest.TimeOf(version.ToString()) < CompleteUntil);
-        if (last > held || (held < 0 && wasAbsent()))
-            return last + 1;
-        return all.FindIndex(held + 1, change => change.Value is null) is >= 0 and var next
-            ? next + 1
-            : Math.Max(held + 1, Changes.Count);
+        List<Change> later = [.. Changes.SkipWhile(change => previous is not null && !(change.WrittenAt > previous))];
+        var states = UpToPoint(later, Changes.LastOrDefault() ?? saved);
+
+        // The save ran beside the changes, and may have seen one that the stream has skipped.
+        var precedesChanges = Changes.Count <= 1 || Changes[0].WrittenAt > save.EndedAt;
+        var precedesPoint = Image is null && CompleteUntil >= save.EndedAt;
+        return precedesChanges && precedesPoint && !(previous > save.StartedAt) ? [saved, .. states] : states;
+    }
+
+    /// <param name="changes">Each follows the point before.</param>
+    /// <param name="last">What this point holds, unless it has an image; null if that is no news.</param>
+    private List<Change> UpToPoint(List<Change> changes, Change? last)
+    {
+        if (Image is not { } image)
+            return last is null ? [] : [.. changes, last];
+        var held = changes.FindLastIndex(change =>
+            image.Version is null ? change.WrittenAt < CompleteUntil : change.Version <= image.Version);
+        return [.. changes[..(held + 1)], image];
     }
 }

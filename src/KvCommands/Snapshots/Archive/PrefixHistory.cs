@@ -20,7 +20,7 @@ internal sealed class PrefixHistory(ISnapshotStore store, string prefix, Progres
     {
         progress.Begin("Reading changes");
         var spans = new Stack<HistorySpan>();
-        foreach (var span in HistorySpan.AllOf(store, snapshots))
+        foreach (var span in HistorySpan.AllOf(snapshots))
         {
             spans.Push(span);
             if (span.First < since)
@@ -33,12 +33,12 @@ internal sealed class PrefixHistory(ISnapshotStore store, string prefix, Progres
     private IEnumerable<PointSummary> Replay(HistorySpan span)
     {
         var snapshot = span.Snapshot;
-        progress.Warn(span.HoleWarning(store));
+        var reader = new ChainReader(store, snapshot);
+        progress.Warn(reader.HoleWarning);
         _differences.Clear();
         foreach (var saved in new SnapshotReader(store, snapshot.Id, snapshot.Manifest!).Read(prefix))
             _differences.Apply(Change.Of(saved));
 
-        var reader = new ChainReader(store, snapshot);
         var images = new List<Change>();
         foreach (var (file, trailer, changes) in reader.Read(reader.PathTo(span.Last), IsWanted))
         {

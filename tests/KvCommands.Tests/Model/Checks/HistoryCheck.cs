@@ -13,22 +13,17 @@ internal sealed class HistoryCheck(ModelRing ring, Ledger ledger, string key, Tr
     public static string Show(KeyState row) =>
         $"{Encoding.UTF8.GetString(row.Change.Value ?? [.. "(none)"u8])}, undo at {Trace.Show(row.UndoAt)}";
 
-    /// <summary>
-    /// Only the rows with versions must be in order, since nothing tells the place of a deletion among quick changes.
-    /// A row without a version may stand for several writes, and passes if the latest of them does.
-    /// </summary>
-    public void Judge(IEnumerable<KeyState> rows)
+    /// <summary>A row without a version may stand for several writes, and gets the latest place that is left.</summary>
+    public void Judge(IReadOnlyList<KeyState> rows)
     {
-        var newer = _history.Count;
-        foreach (var row in rows)
+        var place = _history.Count;
+        foreach (var (index, row) in rows.Index())
         {
-            var place = Enumerable.Range(0, row.Change.Version is null ? _history.Count : newer)
-                .LastOrDefault(index => IsOf(row.Change, _history[index]), -1);
+            place = Enumerable.Range(0, place).LastOrDefault(earlier => IsOf(row.Change, _history[earlier]), -1);
             trace.Check(Promises.HistoryIsTrue, place >= 0 ? null : $"{key} has no write for the row {Show(row)}");
             if (place < 0)
                 return;
-            trace.Check(Promises.UndoAt, FindWrongUndo(row, place));
-            newer = row.Change.Version is null ? newer : place;
+            trace.Check(Promises.UndoAt, FindWrongUndo(row, place, rows.Skip(index + 1)));
         }
     }
 
@@ -36,20 +31,25 @@ internal sealed class HistoryCheck(ModelRing ring, Ledger ledger, string key, Tr
         (change.Value is null ? write.Value is null : Encoding.UTF8.GetString(change.Value) == write.Value)
         && (change.Version is null || change.Version == write.Version);
 
-    private string? FindWrongUndo(KeyState row, int place)
+    /// <summary>The point must precede the row, and hold the first older row that it does not undo too.</summary>
+    private string? FindWrongUndo(KeyState row, int place, IEnumerable<KeyState> older)
     {
         if (row.UndoAt is null)
             return null;
-        if (ledger.Points.FirstOrDefault(point => point.Point == row.UndoAt) is not { } undo)
-            return $"{key} has the row {Show(row)}, but there is no such point";
+        var replaced = older.FirstOrDefault(other => other.UndoAt != row.UndoAt)?.Change.Value;
+        var expected = replaced is null ? null : Encoding.UTF8.GetString(replaced);
 
-        var held = undo.Entries.GetValueOrDefault(key)?.Value;
-        var isEarlier = Reading.Of(ring, undo).Candidates(key).Exists(index => index < place);
-
-        // The point's absence has no version either, so a put during its cut may lie on either side.
-        var isOpen = row.Change.Value is null
-            ? held is not null
-            : held is null && _history[place].At >= undo.CompleteUntil;
-        return isEarlier || isOpen ? null : $"{key} has the row {Show(row)}, but that point has {held ?? "(none)"}";
+        // Two chains may have points with the same time.
+        var points = ledger.Points.Where(point => point.Point == row.UndoAt).ToList();
+        var isRight = points.Exists(point =>
+            HeldBy(point) == expected && Reading.Of(ring, point).Candidates(key).Exists(index => index < place));
+        return points switch
+        {
+            [] => $"{key} has the row {Show(row)}, but there is no such point",
+            _ when isRight => null,
+            [var undo, ..] => $"{key} has the row {Show(row)}, but that point has {HeldBy(undo) ?? "(none)"}",
+        };
     }
+
+    private string? HeldBy(Backup point) => point.Entries.GetValueOrDefault(key)?.Value;
 }

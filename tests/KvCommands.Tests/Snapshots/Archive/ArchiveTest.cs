@@ -56,14 +56,16 @@ public abstract class ArchiveTest : SnapshotTest
     /// <summary>Adds changes, and a point five seconds later.</summary>
     /// <param name="changes">As in "a=1 b= -c": a value, an empty value and a deletion.</param>
     /// <param name="corrections">Likewise.</param>
-    internal DateTimeOffset Point(ChainWriter writer, string changes = "", string corrections = "")
+    /// <param name="cutAt">For a stream that is delayed. Otherwise the cut is a second before the point.</param>
+    internal DateTimeOffset Point(
+        ChainWriter writer, string changes = "", string corrections = "", DateTimeOffset? cutAt = null)
     {
         var began = Time.GetUtcNow();
         Time.Advance(TimeSpan.FromSeconds(5));
         Add(writer, changes);
         var point = writer.BeginPoint();
         Add(writer, corrections, point);
-        return writer.EndPoint(point, began.AddSeconds(4), Time.GetUtcNow());
+        return writer.EndPoint(point, cutAt ?? began.AddSeconds(4), Time.GetUtcNow());
     }
 
     internal void Add(ChainWriter writer, string changes, string? point = null)

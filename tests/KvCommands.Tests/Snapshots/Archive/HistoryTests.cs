@@ -24,11 +24,13 @@ public sealed class HistoryTests : ArchiveTest
     [InlineData("a", "/a=5,a=5 a=4", "4@1 5@0 0@")]
     [InlineData("a", "/a=5,a=4", "4@1 5@0 0@")]
     [InlineData("a", "a=1 a=2/a=1,", "2@1 1@0 0@")]
-    [InlineData("a", "a=1 a=2/a=1", "2@1 1@0 0@")]
+    [InlineData("a", "a=1 a=2/a=1", "1@0 0@")]
     [InlineData("a", "a=1,a=2/a=1,,a=3", "3@3 2@2 1@0 0@")]
     [InlineData("a", "a=1,-a/a=1,", "deleted@2 1@0 0@")]
     [InlineData("a", "/-a,-a a=1", "1@1 deleted@0 0@")]
-    [InlineData("a", "a=1/-a,a=2", "2@1 deleted@0 1@0 0@")]
+    [InlineData("a", "a=1/-a,a=2", "2@1 deleted@0 0@")]
+    [InlineData("a", "a=1 a=2/a=1,a=3 a=4", "4@1 3@1 2@1 1@0 0@")]
+    [InlineData("a", "a=1 a=2/-a,-a a=3", "3@1 deleted@0 0@")]
     [InlineData("d", "d=1/-d,,-d", "deleted@2 1@1")]
     public async Task A_point_holds_its_image_and_not_its_last_change(string key, string points, string rows)
     {
@@ -52,10 +54,10 @@ public sealed class HistoryTests : ArchiveTest
         using var next = await Begin();
         var before = Point(old);
         var begun = Point(next, corrections: "a=5");
-        var last = Point(old, seesTransaction ? "a=4" : "");
+        Point(old, seesTransaction ? "a=4" : "a=5");
         Point(next, "a=4");
 
-        Assert.Equal(("5", seesTransaction ? before : last), History("a")[1]);
+        Assert.Equal(("5", before), History("a")[1]);
         Assert.Equal("a=5 b=0 c=0", StateAt(begun));
     }
 
@@ -111,12 +113,11 @@ public sealed class HistoryTests : ArchiveTest
         var begun = Point(next, "a=2");
         Change[] overlap = [new("a", "3"u8.ToArray()) { Version = new(ulong.MaxValue - 1) }, new("a", Value: null)];
         Array.ForEach(overlap, old.Add);
-        var before = Catalog.Get(old.Id).LastPoint;
         Point(old);
         Array.ForEach(overlap, next.Add);
         Point(next);
 
-        Assert.Equal([("deleted", begun), ("3", before), ("2", one), ("1", first), ("0", null)], History("a"));
+        Assert.Equal([("deleted", begun), ("3", begun), ("2", one), ("1", first), ("0", null)], History("a"));
     }
 
     [Fact]
@@ -163,27 +164,27 @@ public sealed class HistoryTests : ArchiveTest
         var before = Point(old);
         using var next = await Begin();
         Point(old, "a=1");
-        Point(next);
+        var first = Point(next, cutAt: before.AddSeconds(2));
         Point(next, "a=1");
 
-        Assert.Equal([("1", before), ("0", null)], History("a"));
+        Assert.Equal([("1", first), ("0", null)], History("a"));
     }
 
     [Fact]
     public async Task A_put_is_listed_once_although_the_chain_between_two_others_has_only_its_deletion()
     {
         using var old = await Begin();
-        var before = Point(old);
+        Point(old);
         using var middle = await Begin();
-        Point(middle);
+        using var next = await Begin();
+        var before = Point(middle);
         Point(old, "a=1");
         Point(middle, "-a");
-        using var next = await Begin();
-        var first = Point(next);
+        var first = Point(next, cutAt: before);
         Point(middle);
         Point(next, "a=1 -a");
 
-        Assert.Equal([("deleted", first), ("1", before), ("0", null)], History("a"));
+        Assert.Equal([("deleted", first), ("1", first), ("0", null)], History("a"));
     }
 
     [Fact]
@@ -206,9 +207,24 @@ public sealed class HistoryTests : ArchiveTest
         var before = Point(old);
         using var next = await Begin();
         Point(old, "a=1");
-        Point(next);
+        Point(next, cutAt: before.AddSeconds(2));
 
         Assert.Equal([("1", before), ("0", null)], History("a"));
+    }
+
+    [Fact]
+    public async Task A_point_that_was_cut_during_the_save_undoes_no_change_that_its_saved_value_may_follow()
+    {
+        using var old = await Begin();
+        var before = Point(old);
+        Time.Advance(TimeSpan.FromSeconds(1));
+        Add(old, "a=1 a=2");
+        Source.Values["a"] = "2";
+        using var next = await Begin();
+        Point(next, cutAt: before);
+        Point(next, "a=1 a=2");
+
+        Assert.Equal([("2", before), ("1", before), ("0", null)], History("a"));
     }
 
     [Fact]
