@@ -30,6 +30,7 @@ internal sealed record SnapshotManifest
 
     public required DateTimeOffset StartedAt { get; init; }
 
+    /// <summary>No entry was read after this ring time.</summary>
     public required DateTimeOffset EndedAt { get; init; }
 
     /// <summary>It holds each transaction wholly or not at all. Earlier releases neither write nor read this.</summary>
