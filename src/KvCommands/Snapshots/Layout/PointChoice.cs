@@ -17,13 +17,14 @@ internal static class PointChoice
         var followed = snapshots
             .Where(snapshot => snapshot.Status != SnapshotStatus.Unfinished && snapshot.Changes.Points.Count > 0)
             .ToList();
+        // A chain that has ended before the time may still have the last point.
         var candidates = followed
-            .Where(snapshot => Covers(snapshot, time))
+            .Where(snapshot => snapshot.Changes.Points[0].Point <= time)
             .Select(snapshot => (Snapshot: snapshot, Point: snapshot.Changes.Points.Last(file => file.Point <= time)))
             .ToList();
         if (!candidates.Exists(candidate => candidate.Point.Point == time))
             RequireAllKnown(snapshots, time);
-        if (candidates.Count == 0)
+        if (!followed.Exists(snapshot => Covers(snapshot, time)))
             throw new CommandFailure(ExitCode.Failure, WhyNone(snapshots, followed, time, store));
         var last = candidates.MaxBy(candidate => candidate.Point.Point);
         if (last.Point.Point == time)

@@ -63,6 +63,22 @@ public sealed class LostSnapshotTests : ArchiveTest
         }
     }
 
+    [Fact]
+    public async Task A_revert_takes_no_earlier_point_because_an_ended_chain_with_a_later_one_is_unreadable()
+    {
+        using var running = await Begin();
+        using var ended = await Begin();
+        Point(running);
+        var last = Point(ended, "a=1");
+        Point(running, "a=1");
+        var store = Refusing($"read {ended.Id}/{SnapshotNames.Manifest}");
+
+        var failure = Assert.Throws<CommandFailure>(
+            () => RevertCommand.Find(store, "a", last.AddSeconds(1), id: null, Source.Identity, Said.WriteLine));
+
+        Assert.Matches("Refused.*--id", failure.Message);
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
