@@ -10,6 +10,8 @@ namespace KvNode.Clustering;
 public sealed record MembershipSettings(
     bool Enabled, int Port, TimeSpan StartDelay, TimeSpan LookInterval, TimeSpan LeaveTimeout)
 {
+    public const string StartDelayKey = "kv.cluster.start-delay";
+
     /// <summary>Whether repair schedulers are sharded entities, rather than local actors.</summary>
     public required bool Sharding { get; init; }
 
@@ -22,7 +24,7 @@ public sealed record MembershipSettings(
     internal static MembershipSettings Read(SettingsReader reader) => new(
         reader.Switch("kv.cluster.enabled"),
         reader.Number("kv.cluster.port", 0, ushort.MaxValue),
-        reader.Duration("kv.cluster.start-delay", TimeSpan.Zero),
+        reader.Duration(StartDelayKey, TimeSpan.Zero),
         reader.Duration("kv.cluster.look-interval", TimeSpan.FromMilliseconds(10)),
         reader.Duration("kv.cluster.leave-timeout", TimeSpan.FromMilliseconds(1)))
     {

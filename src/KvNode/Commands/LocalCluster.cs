@@ -1,4 +1,5 @@
 using KvNode.Access;
+using KvNode.Clustering;
 using KvNode.Hosting;
 
 namespace KvNode.Commands;
@@ -33,6 +34,9 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes, Loca
         }
 
         Exposure.Check(first);
+        // Akka.Cluster would place its shards during a newcomer's first load, and no request depends on it.
+        if (!ConfigLayers.IsGiven(MembershipSettings.StartDelayKey, files, assignments))
+            assignments = [.. assignments, $"{MembershipSettings.StartDelayKey}=60s"];
         var peers = string.Join(',', Enumerable.Range(0, nodes).Select(i => $"{first.Host}:{first.RemotePort + i}"));
         return new([.. Enumerable.Range(0, nodes).Select(i => NodeAt(i, first, peers, files, assignments))], access);
     }

@@ -25,7 +25,7 @@ internal static class LocalWelcome
               {curl} -X PUT --data hello '{nodes[0].Url}/v0/entity?id=greeting'
               {curl} '{nodes[^1].Url}/v0/entity?id=greeting'
 
-              {pbm} {nodes[0].PbmAddress} cluster show
+              {pbm} {nodes[0].PbmAddress} kv status
 
             Data is in {Path.GetDirectoryName(nodes[0].DataFolder)}. Ctrl+C stops all nodes.
             """;

@@ -36,9 +36,7 @@ internal sealed class NodeProcess : IDisposable
             RedirectStandardError = true,
             StandardErrorEncoding = Encoding.UTF8,
         };
-        // These nodes share the cores, so each needs far fewer arenas than malloc's default of eight per core.
-        start.Environment.TryAdd("MALLOC_ARENA_MAX", "2");
-        Nursery.RaiseIn(start.Environment, memory);
+        LocalRuntime.Tune(start.Environment, memory);
         return new NodeProcess(node, new ChildNode(start, line => Print(node.Name, line)));
     }
 

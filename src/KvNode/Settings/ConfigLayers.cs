@@ -22,18 +22,24 @@ public static class ConfigLayers
 
     /// <param name="variable">The value of an environment variable; null when it is not set.</param>
     internal static Config Load(
-        IEnumerable<string> files, IEnumerable<string> assignments, Func<string, string?> variable)
-    {
-        var given = files.Select(file => new HoconText(ConfigFile.Read(file)))
-            .Concat(Variables.Texts(variable))
-            .Concat(assignments.Select(Assign))
-            .Aggregate((ConfigValue)Section.Empty, (weaker, text) => text.Over(weaker, Defaults, variable));
-        return AkkaValues.ToConfig(given).WithFallback(Reference);
-    }
+        IEnumerable<string> files, IEnumerable<string> assignments, Func<string, string?> variable) =>
+        Given(files, assignments, variable).WithFallback(Reference);
+
+    /// <summary>Whether the user has set this key, even if only to its default.</summary>
+    /// <inheritdoc cref="Load(IEnumerable{string}, IEnumerable{string})" path="/exception"/>
+    internal static bool IsGiven(string key, IEnumerable<string> files, IEnumerable<string> assignments) =>
+        Given(files, assignments, Environment.GetEnvironmentVariable).HasPath(key);
 
     /// <summary>A text as a quoted HOCON value.</summary>
     public static string Quote(string text) =>
         $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"").Replace("\n", "\\n").Replace("\r", "\\r")}\"";
+
+    private static Config Given(
+        IEnumerable<string> files, IEnumerable<string> assignments, Func<string, string?> variable) =>
+        AkkaValues.ToConfig(files.Select(file => new HoconText(ConfigFile.Read(file)))
+            .Concat(Variables.Texts(variable))
+            .Concat(assignments.Select(Assign))
+            .Aggregate((ConfigValue)Section.Empty, (weaker, text) => text.Over(weaker, Defaults, variable)));
 
     private static HoconText Assign(string assignment)
     {

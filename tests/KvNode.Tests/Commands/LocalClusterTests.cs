@@ -15,6 +15,18 @@ public sealed class LocalClusterTests : SecureCommandTest
         Assert.DoesNotContain("bind-port", third);
     }
 
+    [Theory]
+    [InlineData("kv.log.level=info", "60s")]
+    [InlineData("kv.cluster.start-delay=5s", "5s")]
+    public async Task Akka_Cluster_starts_after_a_minute_unless_the_user_has_chosen_a_delay(string set, string delay)
+    {
+        var cluster = await LocalCluster.MakeAsync(3, [], [set], secure: false, default);
+
+        Assert.Equal(
+            [$"kv.cluster.start-delay={delay}"],
+            cluster.Nodes[0].Arguments.Where(word => word.Contains("start-delay", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task A_secured_cluster_shows_its_key_once_and_keeps_it_when_it_renews_an_expired_certificate()
     {
