@@ -16,10 +16,8 @@ namespace KvHttp.Connections;
 /// </summary>
 internal sealed class LoopConnection : DefaultConnectionContext, IConnectionSocketFeature, IMemoryPoolFeature
 {
-    /// <summary>Half a block of Kestrel's pool.</summary>
-    private const int LeastRoom = 2048;
-
     private readonly LoopStream _stream;
+    private readonly ReadSize _readSize = new();
     private readonly Pipe _input;
     private readonly Pipe _output;
     private readonly CancellationTokenSource _inputClosed = new();
@@ -41,6 +39,7 @@ internal sealed class LoopConnection : DefaultConnectionContext, IConnectionSock
         _output = NewPipe(PipeScheduler.Inline, options.MaxWriteBufferSize ?? 0);
         Transport = new Pipes(_input.Reader, _output.Writer);
         Features.Set(_stream);
+        Features.Set(_readSize);
         Features.Set<IConnectionSocketFeature>(this);
         Features.Set<IMemoryPoolFeature>(this);
         _receiving = ReceiveAsync();
@@ -92,7 +91,7 @@ internal sealed class LoopConnection : DefaultConnectionContext, IConnectionSock
             {
                 // An idle connection holds no buffer.
                 _ = await _stream.ReadAsync(Memory<byte>.Empty);
-                var count = await _stream.ReadAsync(writer.GetMemory(LeastRoom));
+                var count = await _stream.ReadAsync(_readSize.NextBufferOf(writer));
                 writer.Advance(count);
                 if (count == 0 || await writer.FlushAsync() is { IsCompleted: true } or { IsCanceled: true })
                     break;

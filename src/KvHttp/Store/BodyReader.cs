@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
+using KvHttp.Connections;
 using Microsoft.AspNetCore.Connections;
 
 namespace KvHttp.Store;
@@ -10,9 +11,11 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
 {
     private readonly Body _tooLarge = new([], Problem: tooLarge);
 
+    private Body TooSlow => Refused("the body arrived too slowly while memory was low");
+
     /// <summary>
     /// Charges a small body once it is complete, and a large one once its start has arrived, so a large Content-Length
-    /// alone takes nothing from others. Until it is complete, a body stays in the reader's pooled memory.
+    /// alone takes nothing from others. Until then, a body stays in the reader's pooled memory.
     /// </summary>
     /// <param name="copies">How many times each byte is charged to <paramref name="lease"/>.</param>
     /// <exception cref="BadHttpRequestException">The body is malformed, too slow, or ended too early.</exception>
@@ -66,11 +69,33 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
         using var transfer = new SlowTransfer(admission.Memory, settings, size, isUpload: true);
         using var cutOff = transfer.CutOff.Register(
             static reader => Interrupt((PipeReader)reader!), request.BodyReader);
-        var body = await ReadRestAsync(request.BodyReader, transfer);
+        var body = request.ContentLength <= maxSize
+            ? await ReadIntoAsync(GC.AllocateUninitializedArray<byte>((int)size), request, transfer)
+            : await ReadRestAsync(request.BodyReader, transfer);
         if (transfer.CutOff.IsCancellationRequested)
             request.HttpContext.CloseAfterwards();
         lease.Resize((long)body.Value.Length * copies);
         return body with { TimeLeft = pass.LeftOf(timeout) };
+    }
+
+    /// <summary>Copies each piece as it arrives, so that the body is never in memory twice.</summary>
+    private async ValueTask<Body> ReadIntoAsync(byte[] value, HttpRequest request, SlowTransfer transfer)
+    {
+        var (reader, readSize) = (request.BodyReader, request.HttpContext.Features.Get<ReadSize>());
+        for (var filled = 0; filled < value.Length; transfer.Progress())
+        {
+            readSize?.Expect(value.Length - filled);
+            // Kestrel throws if the body ends early.
+            var buffer = (await NextAsync(reader)).Buffer;
+            readSize?.Expect(0);
+            if (transfer.CutOff.IsCancellationRequested)
+                return Consume(reader, buffer, TooSlow);
+            buffer.CopyTo(value.AsSpan(filled));
+            filled += (int)buffer.Length;
+            reader.AdvanceTo(buffer.End);
+        }
+
+        return new Body(value);
     }
 
     private async ValueTask<Body> ReadRestAsync(PipeReader reader, SlowTransfer transfer)
@@ -82,7 +107,7 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
             if (buffer.Length > maxSize)
                 return Consume(reader, buffer, _tooLarge);
             if (transfer.CutOff.IsCancellationRequested)
-                return Consume(reader, buffer, Refused("the body arrived too slowly while memory was low"));
+                return Consume(reader, buffer, TooSlow);
             if (result.IsCompleted)
                 return Consume(reader, buffer, new Body(Copy(buffer)));
             transfer.Progress();
