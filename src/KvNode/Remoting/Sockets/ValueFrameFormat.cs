@@ -32,11 +32,11 @@ internal static class ValueFrameFormat
         return HeaderSize + frame.Parcel.Bytes.Length;
     }
 
-    /// <summary>Takes the frame off the start of <paramref name="rest"/>, which begins with the marker.</summary>
+    /// <summary>Takes what has arrived of a frame off <paramref name="rest"/>, which begins with the marker.</summary>
     /// <param name="limit">The most bytes that parcel and value may have together.</param>
-    /// <returns>Null until the whole frame is there. Nothing is allocated before that.</returns>
+    /// <returns>Null until the value begins. Nothing is allocated before that.</returns>
     /// <exception cref="InvalidDataException">A length is negative, or the frame exceeds the limit.</exception>
-    public static ValueFrame? Read(ref ReadOnlySequence<byte> rest, int limit)
+    public static ArrivingFrame? Read(ref ReadOnlySequence<byte> rest, int limit)
     {
         var reader = new SequenceReader<byte>(rest);
         reader.Advance(sizeof(int));
@@ -44,13 +44,17 @@ internal static class ValueFrameFormat
             return null;
         if (parcelSize < 0 || valueSize < 0 || (long)parcelSize + valueSize > limit)
             throw new InvalidDataException($"a frame of {parcelSize} + {valueSize} bytes exceeds the limit of {limit}");
-        if (reader.Remaining < parcelSize + valueSize)
+        if (!reader.TryReadExact(parcelSize, out var parcel))
             return null;
 
-        var body = reader.UnreadSequence;
         var value = GC.AllocateUninitializedArray<byte>(valueSize);
-        body.Slice(parcelSize, valueSize).CopyTo(value);
-        rest = body.Slice(parcelSize + valueSize);
-        return new ValueFrame(new Parcel(body.Slice(0, parcelSize).ToArray()), value);
+        var arrived = (int)Math.Min(reader.Remaining, valueSize);
+        reader.UnreadSequence.Slice(0, arrived).CopyTo(value);
+        rest = reader.UnreadSequence.Slice(arrived);
+        return new ArrivingFrame(new ValueFrame(new Parcel(parcel.ToArray()), value), value.AsMemory(arrived));
     }
 }
+
+/// <param name="Frame">Nobody may see it before <paramref name="Missing"/> is filled.</param>
+/// <param name="Missing">The end of its value, which has not arrived yet and holds arbitrary bytes.</param>
+internal readonly record struct ArrivingFrame(ValueFrame Frame, Memory<byte> Missing);
