@@ -22,10 +22,11 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
 
     private bool _isStarted;
 
-    public BlobUsage Usage => new(
+    /// <exception cref="IOException">The disk cannot be measured.</exception>
+    private BlobUsage Usage => new(
         database.Number("rocksdb.live-sst-files-size"), database.Number("rocksdb.live-blob-file-size"),
         database.Number("rocksdb.live-blob-file-garbage-size"), database.Number("rocksdb.num-blob-files"),
-        settings.BlobFileSize);
+        settings.BlobFileSize, DiskSpace.Of(database.Place).Free) { WantedSlack = settings.BlobSlack };
 
     /// <inheritdoc cref="IEntryTable.ReportOwnReadsTo"/>
     public void ReportReadsTo(Action<Key, Exception> onFailed) => _replaced.OnFailed = onFailed;
@@ -65,7 +66,7 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
     /// <summary>Call this after a flush. It returns at once.</summary>
     public void StartIfDue()
     {
-        if (!Usage.IsDue(meta.CollectedBlobs) || Interlocked.Exchange(ref _isStarted, true))
+        if (!IsDue() || Interlocked.Exchange(ref _isStarted, true))
             return;
         try
         {
@@ -92,6 +93,20 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
 
     /// <summary>Ends a collection, which closing the database would otherwise wait for.</summary>
     public void Dispose() => _closing.Cancel();
+
+    private bool IsDue()
+    {
+        try
+        {
+            return Usage.IsDue(meta.CollectedBlobs);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The flush has succeeded all the same.
+            settings.Log.Warning(StorageEvents.SpaceNotFreed, e.Message);
+            return false;
+        }
+    }
 
     private void CollectInBackground()
     {
@@ -123,7 +138,7 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
                 meta.SetCollectedBlobs(Math.Max(0, usage.Live - _unmerged));
             for (var left = usage.Files; left > 0 && !isDone(usage); usage = Usage)
             {
-                var step = usage.Step(DiskSpace.Of(database.Place).Free);
+                var step = usage.Step();
                 if (!_compactions.MoveOldestBlobs(step, usage.Files, stop))
                     return;
                 left -= step;

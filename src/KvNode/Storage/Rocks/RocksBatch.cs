@@ -9,13 +9,25 @@ namespace KvNode.Storage.Rocks;
 /// <exception cref="EntryTableException">The database is closed.</exception>
 internal sealed class RocksBatch(RocksDatabase database) : IDisposable
 {
+    /// <summary>In bytes: the largest group with the default settings. A larger batch is not used again.</summary>
+    private const int MaxKept = 4 << 20;
+
     private readonly RocksHandles _handles = database.Enter();
-    private readonly WriteBatch _batch = new();
+
+    /// <summary>A new one would grow in steps, and copy its values at each.</summary>
+    private readonly WriteBatch _batch = database.SwapSpareBatch(null) ?? new();
+
+    private int _mostBytes;
 
     public int Bytes => _batch.AsSpan().Length;
 
     public void Put(RocksFamily family, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) =>
         _batch.Put(key, value, _handles[family]);
+
+    /// <summary>Saves the caller a copy, in which to join the two parts of the value.</summary>
+    public void Put(
+        RocksFamily family, ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> head, ReadOnlyMemory<byte> rest) =>
+        _batch.PutVector([key], [head, rest], _handles[family]);
 
     public void Delete(RocksFamily family, ReadOnlySpan<byte> key) => _batch.Delete(key, _handles[family]);
 
@@ -28,12 +40,19 @@ internal sealed class RocksBatch(RocksDatabase database) : IDisposable
     public void Write()
     {
         database.Write(_batch);
-        _batch.Clear();
+        Clear();
     }
 
     public void Dispose()
     {
-        _batch.Dispose();
+        Clear();
+        (_mostBytes <= MaxKept ? database.SwapSpareBatch(_batch) : _batch)?.Dispose();
         database.Leave();
+    }
+
+    private void Clear()
+    {
+        _mostBytes = Math.Max(_mostBytes, Bytes);
+        _batch.Clear();
     }
 }

@@ -26,6 +26,7 @@ internal sealed class RocksDatabase : IDisposable
     /// <summary>Kept for the next flush, which then stops the node.</summary>
     private volatile EntryTableException? _indexDamage;
 
+    private WriteBatch? _spareBatch;
     private bool _isDisposed;
 
     /// <exception cref="EntryTableException">It cannot be opened.</exception>
@@ -122,6 +123,9 @@ internal sealed class RocksDatabase : IDisposable
             throw damage;
     }
 
+    /// <summary>For <see cref="RocksBatch"/>: keeps one empty batch, with the memory that it has grown to.</summary>
+    public WriteBatch? SwapSpareBatch(WriteBatch? empty) => Interlocked.Exchange(ref _spareBatch, empty);
+
     /// <summary>For <see cref="RocksBatch"/>. The journal replaces RocksDB's WAL.</summary>
     /// <exception cref="EntryTableException">Nothing was written.</exception>
     public void Write(WriteBatch batch) => Change(handles => _writes.Write(handles.Db, batch));
@@ -207,6 +211,7 @@ internal sealed class RocksDatabase : IDisposable
         // After a timeout the database stays open until the process exits: closing it while in use would crash.
         if (!_users.Wait(Timeout))
             return;
+        _spareBatch?.Dispose();
         if (_held?.FindLoss() is null)
             _handles.Close(_isReadOnly ? null : _flush);
         else

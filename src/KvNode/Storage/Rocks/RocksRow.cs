@@ -9,6 +9,12 @@ internal static class RocksRow
 {
     public static void Add(RocksBatch batch, Entry entry)
     {
+        if (entry.Value.Length >= RocksOptions.BlobSize)
+        {
+            batch.Put(RocksFamily.Entries, entry.Key.Utf8, EntryCodec.ToBytes(entry.WithoutValue()), entry.Value);
+            return;
+        }
+
         var size = EntryCodec.SizeOf(entry);
         var buffer = ArrayPool<byte>.Shared.Rent(size);
         EntryCodec.Write(entry, buffer);

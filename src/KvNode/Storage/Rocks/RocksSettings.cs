@@ -14,6 +14,9 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>In bytes. A flush fits into one file, and a collection needs room for at least one.</summary>
     public long BlobFileSize => WriteBuffer / 2;
 
+    /// <summary>The bytes of garbage that blob files may have on a disk with room. Each collection is costly.</summary>
+    public long BlobSlack { get; init; } = 256 << 20;
+
     /// <summary>Nothing in the folder is changed.</summary>
     public bool IsReadOnly { get; init; }
 

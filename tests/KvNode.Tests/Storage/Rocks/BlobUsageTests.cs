@@ -26,6 +26,22 @@ public sealed class BlobUsageTests
     public void It_ends_at_half_of_the_allowed_garbage(long blobs, long garbage, bool isTidy) =>
         Assert.Equal(isTidy, Usage(tables: 0, blobs, garbage).IsTidy);
 
+    [Theory]
+    [InlineData(0, 24)]
+    [InlineData(384, 24)]
+    [InlineData(1_600, 100)]
+    [InlineData(1_000_000, 256)]
+    public void A_small_state_may_have_more_garbage_only_on_a_disk_with_room(long freeMiB, long allowedMiB)
+    {
+        var usage = new BlobUsage(0, allowedMiB << 20, Garbage: 0, Files: 1, FileSize: 4 << 20, freeMiB << 20)
+        {
+            WantedSlack = 256 << 20,
+        };
+
+        Assert.False(usage.IsDue(collected: 0));
+        Assert.True((usage with { Blobs = usage.Blobs + 1 }).IsDue(collected: 0));
+    }
+
     [Fact]
     public void Many_small_files_are_collected_even_without_garbage()
     {
@@ -44,7 +60,7 @@ public sealed class BlobUsageTests
         var usage = Usage(tables, blobs: 10, garbage: 0) with { Files = 4 * tables / FileSize };
 
         Assert.False(usage.IsDue(collected: 10));
-        Assert.Equal(usage.Files, usage.Step(long.MaxValue));
+        Assert.Equal(usage.Files, (usage with { Free = long.MaxValue }).Step());
     }
 
     [Theory]
@@ -55,8 +71,8 @@ public sealed class BlobUsageTests
     [InlineData(10, 80, long.MaxValue, 2)]
     [InlineData(500, 80, long.MaxValue, 8)]
     public void A_step_grows_with_the_tables_and_fits_on_the_disk(long tables, long blobs, long free, long files) =>
-        Assert.Equal(files, Usage(tables, blobs, garbage: 0).Step(free));
+        Assert.Equal(files, (Usage(tables, blobs, garbage: 0) with { Free = free }).Step());
 
     private static BlobUsage Usage(long tables, long blobs, long garbage) =>
-        new(tables, blobs, garbage, Files: blobs / FileSize, FileSize);
+        new(tables, blobs, garbage, Files: blobs / FileSize, FileSize, Free: 0);
 }

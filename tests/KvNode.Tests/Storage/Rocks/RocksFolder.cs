@@ -17,7 +17,7 @@ internal sealed class RocksFolder : IDisposable
     public IReadOnlyList<string> SetAside => Directory.GetDirectories(_folder, "state.damaged-*");
 
     public RocksTable Open(long checkBelow = 0, long writeBuffer = 1 << 20) => RocksTable.Open(
-        new RocksSettings(State, writeBuffer, BlockCache: 1 << 20, checkBelow, MustExist: false));
+        new RocksSettings(State, writeBuffer, BlockCache: 1 << 20, checkBelow, MustExist: false) { BlobSlack = 0 });
 
     /// <summary>Copies the files of the open state: what a kill would leave.</summary>
     public RocksFolder Killed()
