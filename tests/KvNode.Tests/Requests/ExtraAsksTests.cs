@@ -34,6 +34,23 @@ public sealed class ExtraAsksTests
         Assert.InRange(hedges, 20_000, 20_000 + ExtraAsks.Most);
     }
 
+    [Theory]
+    [InlineData(128 << 10, 2_000)]
+    [InlineData(1 << 20, 250)]
+    public void Reads_of_large_values_earn_fewer_hedges(int size, int earned)
+    {
+        var extra = Of(budget: 0.1);
+        var hedges = 0;
+        for (var read = 0; read < 10_000; read++)
+        {
+            extra.Earn(2);
+            hedges += extra.TryHedge() ? 1 : 0;
+            extra.Discount(2, size);
+        }
+
+        Assert.InRange(hedges, earned, earned + ExtraAsks.Most);
+    }
+
     [Fact]
     public void A_node_with_few_requests_has_some_a_second_for_free()
     {

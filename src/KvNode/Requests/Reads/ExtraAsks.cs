@@ -16,6 +16,9 @@ public sealed class ExtraAsks
     /// <summary>Without them, a node with few requests would never hedge.</summary>
     public const int FreePerSecond = 10;
 
+    /// <summary>In bytes. A read of a larger value earns less, in inverse proportion to its size.</summary>
+    private const int FullyEarning = 128 << 10;
+
     /// <summary>One request, in the unit of <see cref="_saved"/>.</summary>
     private const long One = 1_000_000;
 
@@ -56,6 +59,17 @@ public sealed class ExtraAsks
 
     /// <summary>Credits the budget for the replicas that a read has to ask.</summary>
     public void Earn(int needed) => Save(needed * _share);
+
+    /// <summary>
+    /// Takes back part of what a read of a large value has earned. The hedges of such reads send the value over the
+    /// network, which costs several times the read, and on busy cores that makes yet more reads late.
+    /// </summary>
+    /// <param name="size">Of the value, in bytes.</param>
+    internal void Discount(int needed, int size)
+    {
+        if (size > FullyEarning)
+            Interlocked.Add(ref _saved, -(needed * _share * (size - FullyEarning) / size));
+    }
 
     /// <summary>Pays for one hedge; false when the budget is used up.</summary>
     public bool TryHedge()

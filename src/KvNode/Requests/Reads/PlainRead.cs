@@ -157,6 +157,8 @@ internal sealed class PlainRead(IReadHost host, TimeSpan until)
             reply = NoMemory;
         }
 
+        if (reply is Found found)
+            host.Extra.Discount(host.Quorum.Ack, found.Entry.Value.Length);
         var hasSucceeded = reply is Found or NotFound;
         host.Answer(hasSucceeded && IsUnresolved ? new Stored(Newest, reply.Acks, reply.From) : reply);
         if (hasSucceeded && _quorum.Unasked is var others and > 0 && host.Extra.TryCompare(others, host.OwnMedian))
