@@ -55,8 +55,7 @@ internal sealed class ComparisonBenchmark(
     private static async Task TurnAfterStart(LoadRun run)
     {
         var (ring, load, way) = run;
-        await Task.WhenAll(Enumerable.Range(0, ring.Size).Select(ring.Wipe));
-        await ring.Start();
+        await ring.StartAnew();
         await ring.WithCallers(load, way, seed: 0, loop => ring.Measure(loop, FirstSeconds, run.Tally));
         run.Mebibytes.Add(ring.Mebibytes);
         ring.Pause();
@@ -116,8 +115,13 @@ internal sealed class ComparisonBenchmark(
     {
         var early = Puts with { Title = $"PUT, the first {FirstSeconds.TotalSeconds} s after a start" };
         LoadRun[] runs = [.. (await BestRuns(Puts)).Select(run => run with { Load = early })];
-        await TakeTurns(runs, options.Rounds, TurnAfterStart);
-        _result.Rows.Add(Row.Of(runs));
+        var hasLocal = rings.All(ring => ring is not NodeRing { Local: null });
+        var local = early with { Title = $"{early.Title} of './build.sh run'" };
+        LoadRun[][] rows = hasLocal ? [runs, Array.ConvertAll(runs, OnLocalRing)] : [runs];
+        await TakeTurns(rows.SelectMany(row => row).Distinct(), options.Rounds, TurnAfterStart);
+        _result.Rows.AddRange(rows.Select(Row.Of));
+
+        LoadRun OnLocalRing(LoadRun run) => run.Ring is NodeRing ours ? new(ours.Local!, local, run.Way) : run;
     }
 
     /// <summary>The orders of starting get equal shares of the rounds, rounded up.</summary>

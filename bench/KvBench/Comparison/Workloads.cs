@@ -11,7 +11,7 @@ internal static class Workloads
     {
         var (small, records) = (new DataSet(keys), new DataSet(keys, 1_000, "user"));
         var own = small with { Prefix = "own" };
-        var large = new DataSet(1_000, 100_000, "large");
+        var (large, huge) = (new DataSet(1_000, 100_000, "large"), new DataSet(100, 1_000_000, "huge"));
         var oneGet = small.Gets with { Title = "GET, one caller", Callers = 1 };
         return new()
         {
@@ -37,6 +37,8 @@ internal static class Workloads
                 Data = small,
             },
             ["large"] = large.Puts with { Title = "PUT of 100 KB, 16 callers", Callers = 16, Data = null },
+            ["get-large"] = large.Gets with { Title = "GET of 100 KB, 16 callers", Callers = 16 },
+            ["huge"] = huge.Puts with { Title = "PUT of 1 MB, 16 callers", Callers = 16, Data = null },
         };
     }
 

@@ -15,6 +15,8 @@ internal sealed class NodeRing : Ring
 
     public static readonly string OwnBuild = Repository.PathOf("artifacts/KvNode/KvNode.dll");
 
+    public static readonly IReadOnlyList<Way> AllWays = [new("one node"), new("all nodes", IsSpread: true)];
+
     private static readonly IPAddress NeighbourAddress = IPAddress.Parse("127.0.0.2");
 
     private readonly string? _neighbourKey;
@@ -29,6 +31,8 @@ internal sealed class NodeRing : Ring
         : base(name, options.Nodes)
     {
         Cluster = new Cluster(options);
+        if (options is { IsSecure: false, Nodes: < 10 })
+            Local = new LocalRing(name, options, build == OwnBuild ? LocalRing.OwnBuild : build);
         _neighbourKey = Cluster.Secure?.AddKey("neighbour", "admin = true");
         foreach (var node in Nodes)
         {
@@ -41,7 +45,10 @@ internal sealed class NodeRing : Ring
 
     public IReadOnlyList<Node> Nodes => Cluster.Nodes;
 
-    public override IReadOnlyList<Way> Ways { get; } = [new("one node"), new("all nodes", IsSpread: true)];
+    /// <summary>The same ring as <c>akka-kv local</c> runs it; null for a secured or a large one.</summary>
+    public LocalRing? Local { get; }
+
+    public override IReadOnlyList<Way> Ways => AllWays;
 
     /// <summary>Gives the node the default settings, and the warm-up and the nursery that the chart gives it.</summary>
     public static Node RunAsDeployed(Node node)
@@ -91,7 +98,11 @@ internal sealed class NodeRing : Ring
         return [.. Enumerable.Repeat(client, load.Callers)];
     }
 
-    protected override void End() => Cluster.Dispose();
+    protected override void End()
+    {
+        Local?.Pause();
+        Cluster.Dispose();
+    }
 
     protected override string FolderOf(int server) => Nodes[server].DataFolder;
 

@@ -28,10 +28,10 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     public List<WarmUp> WarmUps { get; } = [];
 
     /// <summary>CPU time that all servers have used so far.</summary>
-    public TimeSpan Processor => TimeSpan.FromTicks(Processes.Sum(process => process.Processor.Ticks));
+    public virtual TimeSpan Processor => TimeSpan.FromTicks(Processes.Sum(process => process.Processor.Ticks));
 
     /// <summary>The mean resident memory of a server.</summary>
-    public double Mebibytes => Processes.Average(process => process.Memory) / (1 << 20);
+    public virtual double Mebibytes => Processes.Average(process => process.Memory) / (1 << 20);
 
     public IEnumerable<ChildProcess> Processes => Enumerable.Range(0, size).Select(ProcessOf);
 
@@ -79,6 +79,13 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
         await WaitUntilWhole();
     }
 
+    /// <summary>Replaces all processes, and gives them empty folders.</summary>
+    public virtual async Task StartAnew()
+    {
+        await Task.WhenAll(Enumerable.Range(0, size).Select(Wipe));
+        await Start();
+    }
+
     /// <summary>Kills a server and deletes its data.</summary>
     public async Task Wipe(int server)
     {
@@ -87,7 +94,7 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     }
 
     /// <summary>Stops the processes, so that they take no CPU time from another ring.</summary>
-    public void Pause() => SendAll(Signal.Stop);
+    public virtual void Pause() => SendAll(Signal.Stop);
 
     public async Task Resume()
     {
