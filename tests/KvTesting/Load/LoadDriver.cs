@@ -18,6 +18,7 @@ public sealed class LoadDriver : IAsyncDisposable
     private readonly Task[] _workers;
     private readonly (int Ack, int From)? _quorum;
     private readonly int _keysPerWorker;
+    private readonly int _valueSize;
     private readonly string _prefix;
     private readonly Pace _pace;
 
@@ -26,13 +27,23 @@ public sealed class LoadDriver : IAsyncDisposable
     public LoadDriver(
         IEnumerable<Uri> nodes, History history, int workers = 8, (int Ack, int From)? quorum = null, int seed = 1,
         int keysPerWorker = 8, string prefix = "")
+        : this([.. nodes.Select(node => new RawClient(node))], history, workers, quorum, seed, keysPerWorker, prefix)
     {
+    }
+
+    /// <param name="clients">One for each node. The load disposes them.</param>
+    /// <param name="valueSize">Each value is repeated until it has this many characters; 0 = it is sent once.</param>
+    public LoadDriver(
+        RawClient[] clients, History history, int workers = 8, (int Ack, int From)? quorum = null, int seed = 1,
+        int keysPerWorker = 8, string prefix = "", int valueSize = 0)
+    {
+        _valueSize = valueSize;
         _history = history;
         _quorum = quorum;
         _prefix = prefix;
         _keysPerWorker = keysPerWorker;
         _pace = new Pace(workers);
-        _clients = [.. nodes.Select(node => new RawClient(node))];
+        _clients = clients;
         _workers = [.. Enumerable.Range(0, workers).Select(i => Task.Run(() => Work(i, new Random(seed * 1000 + i))))];
     }
 
@@ -86,6 +97,13 @@ public sealed class LoadDriver : IAsyncDisposable
 
     private string KeyOf(int worker, int key) => $"{_prefix}worker{worker}-key{key}";
 
+    private string Stretched(string value) =>
+        string.Join(' ', Enumerable.Repeat(value, 1 + (_valueSize / (value.Length + 1))));
+
+    /// <summary>A body with a foreign byte stays as it is, and so matches no write.</summary>
+    private string Unstretched(string body) =>
+        body.Split(' ', 2)[0] is var value && Stretched(value) == body ? value : body;
+
     private async Task Work(int worker, Random chance)
     {
         var refusals = 0;
@@ -112,7 +130,7 @@ public sealed class LoadDriver : IAsyncDisposable
         var start = Clock.Now;
         var answer = value is null
             ? await _clients[node].Delete(key, Query)
-            : await _clients[node].Put(key, value, Query);
+            : await _clients[node].Put(key, Stretched(value), Query);
         var kind = value is null ? OperationKind.Delete : OperationKind.Put;
         Record(worker, kind, key, value, answer.WriteOutcome, answer, node, start);
         return answer;
@@ -122,7 +140,7 @@ public sealed class LoadDriver : IAsyncDisposable
     {
         var start = Clock.Now;
         var answer = await _clients[node].Get(key, Query);
-        var value = answer.IsSuccess ? answer.Body : null;
+        var value = answer.IsSuccess ? Unstretched(answer.Body) : null;
         Record(worker, OperationKind.Get, key, value, answer.ReadOutcome, answer, node, start);
         return answer;
     }

@@ -10,7 +10,7 @@ public sealed class Cluster : IDisposable
 {
     private readonly TestFolder _folder = new();
     private readonly RingOptions _options;
-    private readonly Dictionary<Node, (int BindPort, TcpProxy Proxy)>? _proxies;
+    private readonly Dictionary<Node, (int BindPort, TcpProxy Proxy, Link Link)>? _proxies;
     private readonly SlowSyncs? _syncs;
     private long _linkDelayTicks;
 
@@ -77,6 +77,9 @@ public sealed class Cluster : IDisposable
         Volatile.Write(ref _linkDelayTicks, roundTrip.Ticks / 2);
     }
 
+    /// <summary>What the other nodes send to this one, on the connections that they have opened.</summary>
+    public Link LinkTo(Node node) => (_proxies ?? throw Lacks(nameof(RingOptions.CanSlowLinks)))[node].Link;
+
     /// <summary>From now on, every fsync of every node takes this much longer. Zero ends that.</summary>
     public void SlowDisks(TimeSpan sync) => (_syncs ?? throw Lacks(nameof(RingOptions.CanSlowDisks))).Delay(sync);
 
@@ -123,10 +126,15 @@ public sealed class Cluster : IDisposable
 
     private static InvalidOperationException Lacks(string option) => new($"the ring was made without {option}");
 
-    private (int BindPort, TcpProxy Proxy) NewProxy(Node node)
+    private (int BindPort, TcpProxy Proxy, Link Link) NewProxy(Node node)
     {
-        var route = new Route(FreePorts.Next()) { Delay = () => new(Volatile.Read(ref _linkDelayTicks)) };
-        return (route.Port, new TcpProxy(() => route, node.RemotePort));
+        var link = new Link();
+        var route = new Route(FreePorts.Next())
+        {
+            ToServer = link.Pass,
+            Delay = () => new(Volatile.Read(ref _linkDelayTicks)),
+        };
+        return (route.Port, new TcpProxy(() => route, node.RemotePort), link);
     }
 
     private Node NewNode(int number)

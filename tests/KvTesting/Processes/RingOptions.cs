@@ -31,7 +31,7 @@ public sealed record RingOptions
     /// <summary>Whether the nodes share a <see cref="TestSecureFolder"/>, and serve data only over HTTPS.</summary>
     public bool IsSecure { get; init; }
 
-    /// <summary>Whether the nodes talk through relays, for <see cref="Cluster.SlowLinks"/>.</summary>
+    /// <summary>Whether the nodes talk through relays, as <see cref="Cluster.SlowLinks"/> and cuts need.</summary>
     public bool CanSlowLinks { get; init; }
 
     /// <summary>Whether the nodes load a library for <see cref="Cluster.SlowDisks"/>. It needs a C compiler.</summary>
