@@ -8,7 +8,7 @@ namespace KvHttp.Connections;
 /// </summary>
 internal sealed class ReadSize
 {
-    /// <summary>Half a block of Kestrel's pool. Beyond a block, a pipe takes its buffers from the shared pool.</summary>
+    /// <summary>Half a block of Kestrel's pool. A pipe takes larger buffers from the shared pool.</summary>
     public const int Least = 2048;
 
     public const int Most = 128 * 1024;

@@ -33,7 +33,7 @@ internal sealed record PointInterval(DateTimeOffset Point, DateTimeOffset Comple
         return UpToPoint([.. later], changes.LastOrDefault());
     }
 
-    /// <summary>Like <see cref="StatesAfter"/>, for a chain's first interval, in which its snapshot was saved.</summary>
+    /// <summary>Like <see cref="StatesAfter"/>, for a chain's first interval, which includes its save.</summary>
     /// <param name="saved">What the snapshot holds.</param>
     /// <param name="previous">A point of another chain, from before <see cref="CompleteUntil"/>; null for none.</param>
     public List<Change> FirstStates(Change saved, SnapshotManifest save, DateTimeOffset? previous)
