@@ -56,6 +56,9 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
         _active.Add(planned);
         cluster.Health.Note(planned);
         cluster.Errors.Add(planned);
+        // A node that has just started cannot vouch for its clock while its only probes have taken this long.
+        if (planned.Fault is Cut && planned.For > cluster.Machines[0].MaxDrift)
+            cluster.Errors.Add(2121);
         cluster.Clocks.Note();
         Inject(planned);
         cluster.Clocks.Note();
