@@ -3,7 +3,10 @@ using KvCommands.Snapshots.Stores;
 namespace KvCommands.Snapshots.Archive;
 
 /// <summary>Finds sharp drops between a follower's snapshots, each of which counts with its fullest point.</summary>
-/// <remarks>A value that was due to expire before the newest snapshot does not count.</remarks>
+/// <remarks>
+/// A value that was due to expire before the newest snapshot does not count. Nor do the newest one's values that are as
+/// short-lived, or fresh sessions could hide the loss of all other keys.
+/// </remarks>
 internal sealed class ChainPeaks(ISnapshotStore store)
 {
     private readonly Dictionary<(string Id, DateTimeOffset AliveAt), Peak> _peaks = [];
@@ -16,10 +19,10 @@ internal sealed class ChainPeaks(ISnapshotStore store)
         var atMost = old.Manifest!.Entries + Replay(old, new KeyCounter(), DateTimeOffset.MinValue).Entries;
         if (!SharpDrop.IsSharp(atMost, newest.Manifest!.Entries))
             return null;
-        var peak = PeakOf(old, StartOf(newest));
-        if (!SharpDrop.IsSharp(peak.Entries, newest.Manifest.Entries))
+        var start = StartOf(newest);
+        if (PeakOf(old, start) is not { Entries: > 0, Point: { } point } peak)
             return null;
-        var left = Math.Max(newest.Manifest.Entries, PeakOf(newest, DateTimeOffset.MinValue).Entries);
+        var left = PeakOf(newest, aliveAt: start + (start - point)).Entries;
         return SharpDrop.IsSharp(peak.Entries, left) ? new(old, peak.Entries, left) { Point = peak.Point } : null;
     }
 

@@ -49,6 +49,33 @@ public sealed class ChainRetentionTests : ArchiveTest
         Assert.Equal(stays, Ids.Contains(old.Id));
     }
 
+    [Fact]
+    public async Task Fresh_sessions_do_not_hide_the_loss_of_the_keys_that_never_expire()
+    {
+        OpenSessions();
+        using var old = await Begin();
+        Point(old);
+        Point(old, "-a -b -c");
+        Time.Advance(TimeSpan.FromMinutes(5));
+        Source.Values.Clear();
+        OpenSessions();
+        using var newest = await Begin();
+        Point(newest);
+
+        Prune(new(Keep: 1, KeepFor: null));
+
+        Assert.Contains(old.Id, Ids);
+
+        void OpenSessions()
+        {
+            foreach (var key in "xy")
+            {
+                Source.Values[$"{key}"] = "1";
+                Source.Expiries[$"{key}"] = Time.GetUtcNow().AddMinutes(1).ToUnixTimeMilliseconds();
+            }
+        }
+    }
+
     [Theory]
     [InlineData(7, false)]
     [InlineData(3600, true)]
