@@ -14,6 +14,8 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
     public IEnumerable<KeyState> Read(IReadOnlyList<StoredSnapshot> snapshots)
     {
         progress.Begin("Reading changes");
+        foreach (var snapshot in snapshots)
+            progress.Warn(new ChainReader(store, snapshot).HoleWarning);
         KeyState? newer = null;
         Change? next = null;
         foreach (var state in Observe(snapshots))
@@ -60,9 +62,11 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
             }
 
             end = NewestUntil(later!.CompleteUntil, unread);
-            var previous = end?.Point.Point;
-            var first = later.FirstStates(Saved(snapshot), snapshot.Manifest!, previous);
-            foreach (var state in NewestFirst(first, previous))
+            var previous = end is var (earlier, point)
+                ? new ChainReader(store, earlier).TrailerOf(point).TimesOf(point)
+                : null;
+            var first = later.FirstStates(() => Saved(snapshot), snapshot.Manifest!, previous);
+            foreach (var state in NewestFirst(first, previous?.File.Point))
                 yield return state;
         }
     }
@@ -82,7 +86,6 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
     private IEnumerable<PointInterval> IntervalsUntil(StoredSnapshot snapshot, ChangeFile last)
     {
         var reader = new ChainReader(store, snapshot);
-        progress.Warn(reader.HoleWarning);
         PointInterval? interval = null;
         string? corrections = null;
         var files = Enumerable.Reverse(reader.PathTo(last));

@@ -34,17 +34,23 @@ internal sealed record PointInterval(DateTimeOffset Point, DateTimeOffset Comple
     }
 
     /// <summary>Like <see cref="StatesAfter"/>, for a chain's first interval, which includes its save.</summary>
-    /// <param name="saved">What the snapshot holds.</param>
+    /// <param name="saved">Reads what the snapshot holds.</param>
     /// <param name="previous">A point of another chain, from before <see cref="CompleteUntil"/>; null for none.</param>
-    public List<Change> FirstStates(Change saved, SnapshotManifest save, DateTimeOffset? previous)
+    public List<Change> FirstStates(Func<Change> saved, SnapshotManifest save, PointTimes? previous)
     {
-        List<Change> later = [.. Changes.SkipWhile(change => previous is not null && !(change.WrittenAt > previous))];
-        var states = UpToPoint(later, Changes.LastOrDefault() ?? saved);
+        var undoAt = previous?.File.Point;
+        List<Change> later = [.. Changes.SkipWhile(change => undoAt is not null && !(change.WrittenAt > undoAt))];
+        // The stream has run since before the save, so it has reported whatever such a point lacks.
+        if (previous?.CompleteUntil >= save.StartedAt)
+            return UpToPoint(later, Changes.LastOrDefault());
+        if (Changes.Count == 0)
+            return [Image ?? saved()];
 
         // The save ran beside the changes, and may have seen one that the stream has skipped.
-        var precedesChanges = Changes.Count <= 1 || Changes[0].WrittenAt > save.EndedAt;
+        var precedesChanges = Changes.Count == 1 || Changes[0].WrittenAt > save.EndedAt;
         var precedesPoint = Image is null && CompleteUntil >= save.EndedAt;
-        return precedesChanges && precedesPoint && !(previous > save.StartedAt) ? [saved, .. states] : states;
+        var states = UpToPoint(later, Changes[^1]);
+        return precedesChanges && precedesPoint && !(undoAt > save.StartedAt) ? [saved(), .. states] : states;
     }
 
     /// <param name="changes">Each follows the point before.</param>
@@ -53,8 +59,8 @@ internal sealed record PointInterval(DateTimeOffset Point, DateTimeOffset Comple
     {
         if (Image is not { } image)
             return last is null ? [] : [.. changes, last];
-        var held = changes.FindLastIndex(change =>
-            image.Version is null ? change.WrittenAt < CompleteUntil : change.Version <= image.Version);
+        // An absence has no version, and a hidden transaction may have got its own before the cut.
+        var held = changes.FindLastIndex(change => change.Version <= image.Version);
         return [.. changes[..(held + 1)], image];
     }
 }

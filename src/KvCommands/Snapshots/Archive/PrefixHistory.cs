@@ -19,6 +19,8 @@ internal sealed class PrefixHistory(ISnapshotStore store, string prefix, Progres
     public List<PointSummary> Read(IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset? since)
     {
         progress.Begin("Reading changes");
+        foreach (var snapshot in snapshots.Where(snapshot => !(snapshot.LastPoint < since)))
+            progress.Warn(new ChainReader(store, snapshot).HoleWarning);
         var spans = new Stack<HistorySpan>();
         foreach (var span in HistorySpan.AllOf(snapshots))
         {
@@ -33,12 +35,11 @@ internal sealed class PrefixHistory(ISnapshotStore store, string prefix, Progres
     private IEnumerable<PointSummary> Replay(HistorySpan span)
     {
         var snapshot = span.Snapshot;
-        var reader = new ChainReader(store, snapshot);
-        progress.Warn(reader.HoleWarning);
         _differences.Clear();
         foreach (var saved in new SnapshotReader(store, snapshot.Id, snapshot.Manifest!).Read(prefix))
             _differences.Apply(Change.Of(saved));
 
+        var reader = new ChainReader(store, snapshot);
         var images = new List<Change>();
         foreach (var (file, trailer, changes) in reader.Read(reader.PathTo(span.Last), IsWanted))
         {

@@ -67,7 +67,7 @@ internal sealed class ModelRing
     {
         foreach (var write in writes)
             Read(write.Key);
-        var pending = new Pending(++_transactions, writes, commits, [.. Views.Open]);
+        var pending = new Pending(++_transactions, writes, commits, [.. Views.Open], NextVersion());
         Note($"T{pending.Number} begins");
         foreach (var write in writes)
         {
@@ -91,15 +91,17 @@ internal sealed class ModelRing
             foreach (var view in pending.Views.Where(view => view.Covers(write.Key)))
                 view.Images.TryAdd(write.Key, HistoryOf(write.Key)[^1]);
             if (pending.Commits)
-                Append(write with { Transaction = pending.Number });
+                Append(write with { Transaction = pending.Number }, pending.Version);
         }
     }
 
-    private Write Append(Write write)
+    private KvVersion NextVersion() =>
+        new(_version = Math.Max(_version + 1, (ulong)_scheduler.Now.ToUnixTimeMilliseconds() << 20));
+
+    private Write Append(Write write, KvVersion? version = null)
     {
         var now = _scheduler.Now;
-        _version = Math.Max(_version + 1, (ulong)now.ToUnixTimeMilliseconds() << 20);
-        write = write with { At = now, Version = new(_version) };
+        write = write with { At = now, Version = version ?? NextVersion() };
         _histories.TryAdd(write.Key, Unwritten(write.Key));
         _histories[write.Key].Add(write);
         Log.Add(write.Key);
@@ -116,5 +118,7 @@ internal sealed class ModelRing
     }
 
     /// <param name="Views">Those that were open once it had its intents.</param>
-    private sealed record Pending(int Number, IReadOnlyList<Write> Writes, bool Commits, OpenView[] Views);
+    /// <param name="Version">That of its intents, which its values keep.</param>
+    private sealed record Pending(
+        int Number, IReadOnlyList<Write> Writes, bool Commits, OpenView[] Views, KvVersion Version);
 }

@@ -228,14 +228,44 @@ public sealed class HistoryTests : ArchiveTest
     }
 
     [Fact]
-    public async Task An_image_of_a_deletion_that_the_stream_has_skipped_follows_the_puts_from_before_the_cut()
+    public async Task A_hidden_transaction_that_got_its_version_before_the_cut_is_listed_once()
     {
         using var writer = await Begin();
-        var before = Point(writer);
-        Add(writer, "-a a=1");
-        Point(writer, corrections: "-a");
+        Point(writer);
+        Add(writer, "d=1");
+        var hiding = Point(writer, corrections: "-d");
+        Point(writer);
 
-        Assert.Equal([("deleted", before), ("1", before), ("deleted", before), ("0", null)], History("a"));
+        Assert.Equal([("1", hiding)], History("d"));
+    }
+
+    [Fact]
+    public async Task A_snapshot_is_not_read_if_the_earlier_chain_has_run_beside_its_save()
+    {
+        using var old = await Begin();
+        var before = Point(old);
+        Point(old, "a=1");
+        Source.Values["a"] = "1";
+        using var next = await Begin();
+        Point(old);
+        Point(next);
+        File.Delete(Directory.GetFiles(Path.Combine(Store.Name, next.Id), "*.gz").Single());
+
+        Assert.Equal([("1", before), ("0", null)], History("a"));
+    }
+
+    [Fact]
+    public async Task A_chain_whose_first_file_is_missing_is_named()
+    {
+        using var old = await Begin();
+        Point(old);
+        using var next = await Begin();
+        Point(next);
+        Point(next, "a=1");
+        File.Delete(PathOf(next.Id, 1));
+
+        Assert.Equal([("0", null)], History("a"));
+        Assert.Contains("Some changes are left out", Said.ToString());
     }
 
     [Fact]
