@@ -16,34 +16,20 @@ internal sealed class ConnectionShares(int maxConnections)
     public static readonly TimeSpan MinIdle = TimeSpan.FromSeconds(1);
 
     private readonly LinkedList<ConnectionSlot> _all = [];
-    private readonly Dictionary<ConnectionSlot, Place> _places = [];
-    private readonly Dictionary<string, Share> _shares = [];
-
-    private readonly SortedSet<Share> _bySize = new(Comparer<Share>.Create(static (left, right) =>
-        left.Count == right.Count ? string.CompareOrdinal(left.Client, right.Client) : left.Count - right.Count));
+    private readonly Dictionary<ConnectionSlot, LinkedListNode<ConnectionSlot>> _places = [];
+    private readonly ClientShares<ConnectionSlot> _shares = new();
 
     public void Add(ConnectionSlot slot)
     {
-        var client = slot.Client;
-        if (_shares.TryGetValue(client, out var share))
-            _bySize.Remove(share);
-        else
-            _shares[client] = share = new Share(client);
-        _places.Add(slot, new Place(share, share.Slots.AddLast(slot), _all.AddLast(slot)));
-        _bySize.Add(share);
+        _places.Add(slot, _all.AddLast(slot));
+        _shares.Add(slot.Client, slot);
     }
 
     public void Remove(ConnectionSlot slot)
     {
-        if (!_places.Remove(slot, out var place))
-            return;
-        _all.Remove(place.InAll);
-        _bySize.Remove(place.Share);
-        place.Share.Slots.Remove(place.InShare);
-        if (place.Share.Count > 0)
-            _bySize.Add(place.Share);
-        else
-            _shares.Remove(place.Share.Client);
+        if (_places.Remove(slot, out var place))
+            _all.Remove(place);
+        _shares.Remove(slot);
     }
 
     /// <summary>
@@ -53,21 +39,17 @@ internal sealed class ConnectionShares(int maxConnections)
     /// <returns>Null if the new connection must be refused.</returns>
     public ConnectionSlot? ChooseFor(string client)
     {
-        if (_bySize.Max is not { } largest)
+        if (_shares.Largest is not { } largest)
             return null;
-        var ofLargest = LongestIdle(largest.Slots, static _ => true)!;
+        var ofLargest = LongestIdle(largest.Items, static _ => true)!;
         if (ofLargest.IsIdleFor(MinIdle))
             return ofLargest;
-        var own = _shares.GetValueOrDefault(client)?.Count ?? 0;
-        var isFlood = own >= maxConnections / FloodDivisor;
-        var ofAny = LongestIdle(_all, slot => !isFlood || !IsFarMore(own, _places[slot].Share.Count));
+        var isFlood = _shares.CountOf(client) >= maxConnections / FloodDivisor;
+        var ofAny = LongestIdle(_all, slot => !isFlood || !_shares.HasFarMore(client, _shares.ClientOf(slot)));
         if (ofAny?.IsIdleFor(MinIdle) == true)
             return ofAny;
-        return IsFarMore(largest.Count, own) ? ofLargest : null;
+        return _shares.HasFarMore(largest.Client, client) ? ofLargest : null;
     }
-
-    /// <summary>The margin keeps two clients from taking connections from each other in turn.</summary>
-    private static bool IsFarMore(int count, int other) => count / 2 > other;
 
     private static ConnectionSlot? LongestIdle(LinkedList<ConnectionSlot> slots, Predicate<ConnectionSlot> mayGo)
     {
@@ -82,17 +64,5 @@ internal sealed class ConnectionShares(int maxConnections)
         }
 
         return longest;
-    }
-
-    private readonly record struct Place(
-        Share Share, LinkedListNode<ConnectionSlot> InShare, LinkedListNode<ConnectionSlot> InAll);
-
-    private sealed class Share(string client)
-    {
-        public string Client => client;
-
-        public LinkedList<ConnectionSlot> Slots { get; } = [];
-
-        public int Count => Slots.Count;
     }
 }
