@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using KvHttp.Access;
 using KvHttp.Batches;
+using KvHttp.Logging;
 using KvHttp.Metrics;
 using KvHttp.Prefixes;
 using KvHttp.Reports;
@@ -36,12 +37,14 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var transactions = new TransactionRunner(settings, gate, admission.Windows);
         var transaction =
             new BatchRoute(settings, grants, new TransactionCheck(settings, ring), transactions, admission, discards);
-        var view = new ViewRoute(settings, grants, check, gate, admission);
+        var view = new ViewRoute(settings, grants, check, gate, admission, log);
         var range = new RangeRoute(settings, ring, grants, node.Front, admission, log);
         var pages = new PageReader(settings, ring, node.Front, admission, log);
         var keys = new KeysRoute(settings, ring, grants, pages, admission);
         var deletion = new DeletionRoute(settings, grants, check, pages, batches, node.Memory, node.Meter);
         var watch = new WatchRoute(settings, ring, grants, node.Front, admission, log, stopping);
+        node.Traffic.Load.Watches = watch.Open;
+        LogSummaries(node.Traffic);
         var limited = LimitOfClients();
 
         _entity = OfStore(entity.HandleAsync);
@@ -89,6 +92,13 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
             new(window.Size, new KeyValuePair<string, object?>("window", name));
     }
 
+    private void LogSummaries(TrafficRecorder traffic)
+    {
+        var summary = new SlowSummary(settings, log);
+        traffic.Slow.Added += summary.Add;
+        application.Lifetime.ApplicationStopped.Register(summary.Dispose);
+    }
+
     /// <summary>The routes that reach no coordinator.</summary>
     private void MapOthers(NodeParts node, GrantCheck grants)
     {
@@ -97,6 +107,8 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var metrics = new MetricsRoute(application.Services.GetRequiredService<MeterReader>());
         Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync)).Require(Role.Monitor);
         Map("/v0/replicas", RoutePolicies.GetOrHead(admin.ReplicasAsync)).Require(Role.Read);
+        Map("/v0/top", RoutePolicies.GetWithoutQuery(admin.TopAsync)).Require(Role.Admin);
+        Map("/v0/slow", RoutePolicies.GetWithoutQuery(admin.SlowAsync)).Require(Role.Admin);
         Map("/v0/ring", RoutePolicies.GetWithoutQuery(new RingRoute(node.Share).HandleAsync)).Require(Role.Read);
         Map("/v0/access", RoutePolicies.GetWithoutQuery(new AccessRoute(grants).HandleAsync)).Require(Role.Any);
         Map("/health/live", RoutePolicies.GetWithoutQuery(health.LiveAsync)).AllowAnonymous();

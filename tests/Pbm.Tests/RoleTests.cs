@@ -23,7 +23,7 @@ public sealed class RoleTests
         (Monitors, ["cluster show", "cluster status", "cluster leader", "cluster keepers", "cluster tail"]),
         (Monitors, ["actor hierarchy", "remote show"]),
         (Admins, ["kv flush", "kv backup relative", "kv repair", "kv accept-loss", "kv cancel", "kv copies all"]),
-        (Admins, ["kv top --seconds 1"]),
+        (Admins, ["kv top --seconds 1", "kv slow"]),
         (Admins, ["kv join SELF", "kv leave", "kv remove SELF", "kv replace SELF SELF"]),
         (Admins, ["cluster join SELF", "cluster leave", "cluster down SELF", "cluster down-unreachable"]),
         ("nothing read write monitor admin", ["help", "help kv remove", "kv flush --help", "help kv cancel now"]),

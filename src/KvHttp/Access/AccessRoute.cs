@@ -13,14 +13,14 @@ internal sealed class AccessRoute(GrantCheck grants)
 }
 
 /// <param name="Read">The prefixes that may be read, including those that may be written. "" covers all keys.</param>
-internal sealed record Rights(IReadOnlyList<string> Read, IReadOnlyList<string> Write, bool Monitor)
+internal sealed record Rights(IReadOnlyList<string> Read, IReadOnlyList<string> Write, bool Monitor, bool Admin)
 {
-    public static Rights All { get; } = new([""], [""], Monitor: true);
+    public static Rights All { get; } = new([""], [""], Monitor: true, Admin: true);
 
-    public static Rights None { get; } = new([], [], Monitor: false);
+    public static Rights None { get; } = new([], [], Monitor: false, Admin: false);
 
     public static Rights Of(ApiKey key) =>
-        key.Admin ? All : new(TextsOf(key.Read.Concat(key.Write)), TextsOf(key.Write), key.Monitor);
+        key.Admin ? All : new(TextsOf(key.Read.Concat(key.Write)), TextsOf(key.Write), key.Monitor, Admin: false);
 
     private static string[] TextsOf(IEnumerable<KeyPrefix> prefixes) =>
         [.. prefixes.Select(prefix => prefix.ToString()).Distinct()];

@@ -31,6 +31,7 @@ internal static class RouteSubjects
             "/v0/replicas" when reads => Read("replicas") with { Key = Text("id") },
             // A view's entries are read by listings.
             "/v0/view" => null,
+            "/v0/top" or "/v0/slow" => null,
             "/v0/access" or "/v0/cluster" or "/v0/ring" or "/health/live" or "/health/ready" or "/metrics" => null,
             _ when route is "/" or "/openapi/v1.json" || route.StartsWith("/web/", StringComparison.Ordinal) => null,
             _ => new($"{request.Method} {route}", IsWrite: !reads),

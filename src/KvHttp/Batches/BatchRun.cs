@@ -126,7 +126,8 @@ internal sealed class BatchRun(
     {
         try
         {
-            running.ValuePass = await admission.Room.EnterAsync(need, new Requester(""), timeout);
+            var from = new Requester("") { Trail = exchange.Trail };
+            running.ValuePass = await admission.Room.EnterAsync(need, from, timeout);
         }
         catch (Exception error)
         {
@@ -152,7 +153,7 @@ internal sealed class BatchRun(
         // An operation must not wait for more memory while it holds a large value.
         lease.CanWait = operation.Value.Length <= MemoryBudget.SmallValue && running.Restarts < EntityRoute.Restarts;
         var options = operation.Options with { NotAfter = NotAfter(now + operation.Options.Timeout) };
-        var request = options.ToRequest(operation.Value, lease);
+        var request = options.ToRequest(operation.Value, lease, exchange.Trail.Ref);
         running.Request = request = exchange.Span is { } span ? request with { Span = span } : request;
         running.Departure = Turn.Depart(operation, request);
         _unsent.Add(new BatchedRequest(request, running));

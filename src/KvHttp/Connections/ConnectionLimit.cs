@@ -152,6 +152,9 @@ internal sealed class ConnectionLimit(HttpSettings settings, Meter meter, ILogge
         if (_loggedAt is { } last && settings.TimeProvider.GetElapsedTime(last) < LogInterval)
             return;
         _loggedAt = settings.TimeProvider.GetTimestamp();
-        HttpLog.AtConnectionLimit(log, settings.MaxConnections, _rejections);
+        // The shares leave out the connections of watches.
+        var counts = _regular.CountBy(slot => slot.Client);
+        var (client, held) = counts.DefaultIfEmpty(new("none", 0)).MaxBy(count => count.Value);
+        HttpLog.AtConnectionLimit(log, settings.MaxConnections, _rejections, client, held);
     }
 }

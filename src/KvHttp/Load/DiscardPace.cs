@@ -21,6 +21,7 @@ internal sealed class DiscardPace(HttpSettings settings)
             {
                 using var timer = new PeriodicTimer(wait, settings.TimeProvider);
                 await timer.WaitForNextTickAsync();
+                Exchange.Of(context).Trail.AddAdmission(wait);
             }
         }
 

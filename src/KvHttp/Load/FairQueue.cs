@@ -43,7 +43,14 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
         using (timer)
         using (from.Gone.UnsafeRegister(GiveUp, queued))
         using (from.IsUnderway ? default : stopping.UnsafeRegister(GiveUp, queued))
-            return await queued.Task;
+        {
+            var turn = await queued.Task;
+            if (from.IsInCrowd)
+                from.Trail?.AddCrowd(Now - queued.Arrived);
+            else
+                from.Trail?.AddAdmission(Now - queued.Arrived);
+            return turn;
+        }
     }
 
     /// <param name="changed">A flow that may have fallen below its share, and then need not wait for its turn.</param>

@@ -48,7 +48,8 @@ internal sealed class FairWindows
         var reader = request is GetEntity ? Reads.Main.FlowOf(from.Client, Work.OfRead(0)) : null;
         var (windows, work, rivals, contested) =
             reader is null ? Classify(request) : (Reads, Work.OfRead(reader.ReadSize), Ballots, []);
-        using var turn = await windows.EnterAsync(from, work with { Target = Target.Of(request) }, request.Timeout);
+        var waiter = windows == _busyKeys ? from.InCrowd() : from;
+        using var turn = await windows.EnterAsync(waiter, work with { Target = Target.Of(request) }, request.Timeout);
         if (turn.Refusal is { } refusal)
             return refusal;
         if (turn.Waited > TimeSpan.Zero)

@@ -60,6 +60,7 @@ internal sealed class WaitingRoom(
         await admitted.WaitAsync(maxWait > TimeSpan.Zero ? maxWait : TimeSpan.Zero, settings.TimeProvider, end.Token)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         var waited = settings.TimeProvider.GetElapsedTime(began);
+        from.Trail?.AddAdmission(waited);
         lock (_lock)
         {
             if (admitted.IsCompleted)

@@ -1,3 +1,5 @@
+using KvMessages.Sampling;
+
 namespace KvHttp.Load;
 
 /// <summary>What a request takes of a <see cref="FairWindow"/>.</summary>
@@ -6,8 +8,11 @@ namespace KvHttp.Load;
 /// <param name="Trips">How often in a row it waits for the replicas.</param>
 internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
 {
-    /// <summary>A small request takes about as much CPU time as this many bytes of a large value.</summary>
-    public const int Unit = 2 << 10;
+    /// <inheritdoc cref="LoadCounts.Unit"/>
+    public const int Unit = LoadCounts.Unit;
+
+    /// <summary>What a page or a chunk costs besides its bytes.</summary>
+    public const int Scan = 8 * Unit;
 
     /// <summary>Its reads and its ballots for the intents, the decision and the values.</summary>
     private const int TransactionTrips = 8;
@@ -44,7 +49,7 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     /// <summary>A page is fetched in more than one part.</summary>
     /// <param name="size">The most bytes that the scan may read.</param>
     public static Work OfScan(RangeEntities request, long size, Ceiling ceiling) =>
-        new(8 * Unit + size, Trips: 2) { Target = Target.Of(request), Ceiling = ceiling };
+        new(Scan + size, Trips: 2) { Target = Target.Of(request), Ceiling = ceiling };
 
     /// <summary>A ballot has two phases, and a large value first asks for the key's version.</summary>
     public static Work OfWrite(int size, bool needsBallot) => needsBallot
@@ -53,11 +58,13 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
 
     /// <summary>Each written key takes two ballots with its value, but one after the other.</summary>
     public static Work Of(TransactionRequest request) => new(
-        request.Operations.Sum(operation => operation.Writes ? 2L * (Unit + operation.Value.Length) : Unit),
+        request.Operations.Sum(operation => CostInTransaction(operation.Writes, operation.Value.Length)),
         request.Operations.Sum(operation => operation.Writes ? 2 : 1) + (request.Writes ? 2 : 0),
         request.Writes ? TransactionTrips : 2)
     {
         HasBallots = true,
         IsTransaction = request.Writes,
     };
+
+    public static long CostInTransaction(bool writes, int size) => writes ? 2L * (Unit + size) : Unit;
 }

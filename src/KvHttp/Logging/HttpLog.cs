@@ -20,9 +20,29 @@ internal static partial class HttpLog
     public static partial void AddressMissing(ILogger log, string address, string reason);
 
     [LoggerMessage(1031, LogLevel.Warning,
-        "At the limit of {Limit} connections; {Count} were refused or closed so far. Check for a client that leaks "
-        + "connections, or raise kv.http.max-connections and the open file limit")]
-    public static partial void AtConnectionLimit(ILogger log, int limit, long count);
+        "At the limit of {Limit} connections; {Count} were refused or closed so far. The largest client is "
+        + "{Client}, with {Held}. Check it for a leak, or raise kv.http.max-connections and the open file limit")]
+    public static partial void AtConnectionLimit(ILogger log, int limit, long count, string client, int held);
+
+    [LoggerMessage(1032, LogLevel.Warning,
+        "At the limit of {Limit}; {Count} were refused or ended so far. The largest client is {Client}, with {Held}. "
+        + "Check it for a leak")]
+    public static partial void AtWatchLimit(ILogger log, string limit, long count, string client, int held);
+
+    [LoggerMessage(1033, LogLevel.Warning,
+        "Refused a view to {Client} ({Count} so far), because {Open} are open. The largest holder that this node knows "
+        + "is {Holder}, with {Held}. Check it for views that it does not close")]
+    public static partial void AtViewLimit(ILogger log, string client, long count, int open, string holder, int held);
+
+    [LoggerMessage(1034, LogLevel.Warning,
+        "Refused a view to {Client} ({Count} so far), because {Open} are open. They belong to followers, or to clients "
+        + "of other nodes: look for event 1033 there")]
+    public static partial void AtViewLimitOfOthers(ILogger log, string client, long count, int open);
+
+    [LoggerMessage(1071, LogLevel.Information,
+        "Slow requests in the last {Seconds} s: {Count}, the longest with {LongestMs} ms. Main cause: {Cause}. "
+        + "Run 'pbm kv slow' to see them")]
+    public static partial void SlowRequests(ILogger log, int seconds, int count, long longestMs, string cause);
 
     [LoggerMessage(1045, LogLevel.Warning, "Closed a watch of {Client}, which did not read its events for {Timeout}")]
     public static partial void WatchCutOff(ILogger log, string client, TimeSpan timeout);

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using KvHttp.Access;
@@ -7,7 +8,7 @@ using KvMessages.Admin;
 namespace KvHttp.Reports;
 
 /// <summary>
-/// <c>/v0/cluster</c> and <c>/v0/replicas</c>: the nodes' status reports, and each replica's entry for a key.
+/// <c>/v0/cluster</c>, <c>/v0/replicas</c>, <c>/v0/top</c> and <c>/v0/slow</c>: the reports that nodes make together.
 /// </summary>
 /// <param name="reporter">Answers an <see cref="AdminRequest"/>.</param>
 internal sealed class AdminRoute(
@@ -44,17 +45,30 @@ internal sealed class AdminRoute(
             : AnswerAsync(context, new InspectKey(query.Key), AdminJson.Default.KeyReport, report => report);
     }
 
+    public ValueTask TopAsync(HttpContext context) => health.Reports
+        ? AnswerAsync<string>(
+            context, new DescribeTop(), Encoding.UTF8.GetBytes, TimeSpan.FromSeconds(DescribeTop.Seconds))
+        : RefuseAsync(context);
+
+    public ValueTask SlowAsync(HttpContext context) => health.Reports
+        ? AnswerAsync(context, new DescribeSlow(), AdminJson.Default.SlowReport, report => report)
+        : RefuseAsync(context);
+
     private ValueTask RefuseAsync(HttpContext context) =>
         context.RefuseAsync(Problems.NotReady(health.Reason, settings.RetryAfter));
 
+    private ValueTask AnswerAsync<T>(
+        HttpContext context, AdminRequest request, JsonTypeInfo<T> type, Func<T, T> forCaller) =>
+        AnswerAsync<T>(context, request, report => JsonSerializer.SerializeToUtf8Bytes(forCaller(report), type));
+
+    /// <param name="sampling">How long the nodes work before they report.</param>
     private async ValueTask AnswerAsync<T>(
-        HttpContext context, AdminRequest request, JsonTypeInfo<T> type, Func<T, T> forCaller)
+        HttpContext context, AdminRequest request, Func<T, byte[]> toJson, TimeSpan sampling = default)
     {
-        var timeout = settings.ReportTimeout + Grace;
+        var timeout = sampling + settings.ReportTimeout + Grace;
         try
         {
-            var report = forCaller(await reporter.Ask<T>(request, timeout));
-            await context.SendAsync(200, ContentTypes.Json, JsonSerializer.SerializeToUtf8Bytes(report, type));
+            await context.SendAsync(200, ContentTypes.Json, toJson(await reporter.Ask<T>(request, timeout)));
         }
         catch (AskTimeoutException)
         {

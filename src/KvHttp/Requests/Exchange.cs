@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using KvHttp.Audit;
 using KvHttp.Connections;
+using KvMessages.Sampling;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
@@ -19,6 +20,8 @@ internal sealed class Exchange(
     private static readonly Func<object, Task> Starting = exchange => ((Exchange)exchange).CompleteHeaders();
     private static readonly Func<object, Task> Completed = exchange => ((Exchange)exchange).End();
 
+    private RequestSize _size;
+
     public HttpContext Context { get; private set; } = null!;
 
     public ConnectionSlot Slot { get; private set; } = null!;
@@ -32,6 +35,15 @@ internal sealed class Exchange(
 
     /// <summary>A timestamp of the time provider.</summary>
     public long BeganAt { get; private set; }
+
+    /// <summary>The time until the response was ready. A client that reads slowly adds nothing.</summary>
+    public TimeSpan Took { get; set; }
+
+    public bool IsSlow => Took >= settings.SlowRequest;
+
+    public RequestTrail Trail { get; } = new();
+
+    public ref RequestSize Size => ref _size;
 
     /// <summary>The route's path; null for an unknown path, since clients can send any number of those.</summary>
     public string? Route { get; private set; }
@@ -47,6 +59,9 @@ internal sealed class Exchange(
 
     /// <summary>The response was aborted, whatever its status code.</summary>
     public bool HasFailed { get; private set; }
+
+    /// <summary>The client has gone before its request was complete.</summary>
+    public bool IsAbandoned { get; private set; }
 
     /// <summary>The <c>error.type</c> tag, for a 5xx status or an aborted response; null = no error.</summary>
     public string? ErrorType => Context.Response.StatusCode is var status and >= 500
@@ -73,7 +88,8 @@ internal sealed class Exchange(
         BeganAt = settings.TimeProvider.GetTimestamp();
         Route = route;
         Operation = Operations.Of(route, context.Request.Method, context.Request.QueryString.Value);
-        HasFailed = false;
+        (HasFailed, IsAbandoned, Took, _size) = (false, false, TimeSpan.Zero, default);
+        Trail.Begin();
         var client = new AuditClient(apiKey ?? ExpiredKeyOf(context.Request), Slot.Address);
         Audit = auditor.Begin(context.Request, route, Operation, client);
         var response = context.Response;
@@ -86,6 +102,9 @@ internal sealed class Exchange(
         meter.Begin(this);
     }
 
+    /// <summary>Sets <see cref="Took"/>. A route calls it if its work goes on after the response has begun.</summary>
+    public void MarkReady() => Took = settings.TimeProvider.GetElapsedTime(BeganAt);
+
     /// <summary>Aborts the connection after the store has failed in the middle of a response.</summary>
     public void Fail()
     {
@@ -96,6 +115,9 @@ internal sealed class Exchange(
     /// <summary>Aborts the connection of a client that has gone.</summary>
     public void Abandon()
     {
+        IsAbandoned = true;
+        if (!Context.Response.HasStarted)
+            MarkReady();
         WriteAudit(status: null);
         Context.Abort();
     }
@@ -117,6 +139,7 @@ internal sealed class Exchange(
 
     private Task CompleteHeaders()
     {
+        MarkReady();
         // Not at the response's end, which a stream or a slow client can put off for ever.
         if (Audit is { IsPiecemeal: false })
             WriteAudit(Context.Response.StatusCode);
@@ -124,9 +147,8 @@ internal sealed class Exchange(
             Context.CloseAfterwards();
         if (settings.ServerTiming)
         {
-            var took = settings.TimeProvider.GetElapsedTime(BeganAt).TotalMilliseconds;
             Context.Response.Headers["Server-Timing"] =
-                string.Create(CultureInfo.InvariantCulture, $"total;dur={took:0.###}");
+                string.Create(CultureInfo.InvariantCulture, $"total;dur={Took.TotalMilliseconds:0.###}");
         }
 
         return Task.CompletedTask;

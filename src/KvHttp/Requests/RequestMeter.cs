@@ -74,7 +74,9 @@ internal sealed class RequestMeter
         RecordHttp(exchange, took.TotalSeconds);
         RequestSpan.End(exchange);
         if (Load.IsOpen)
-            Load.AddAnswered(exchange.Context, exchange.Route);
+            Load.AddAnswered(exchange.Context, exchange.Route, exchange.Size);
+        if (exchange.IsSlow && SlowRecord.Of(exchange, _time.GetUtcNow()) is { } slow)
+            _traffic.Slow.Add(slow);
         if (exchange.Operation is not { } operation)
             return;
         var outcome = exchange.HasFailed ? Outcome.Failed : Outcomes.Of(exchange.Context.Response.StatusCode);

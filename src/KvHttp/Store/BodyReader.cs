@@ -34,11 +34,11 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
     private async ValueTask<Body> ReadStartAsync(HttpRequest request, MemoryLease lease, int copies, TimeSpan timeout)
     {
         var reader = request.BodyReader;
-        var result = await NextAsync(reader);
+        var result = await NextAsync(request);
         while (!result.IsCompleted && result.Buffer.Length <= Math.Min(maxSize, MemoryBudget.SmallValue))
         {
             reader.AdvanceTo(result.Buffer.Start, result.Buffer.End);
-            result = await NextAsync(reader);
+            result = await NextAsync(request);
         }
 
         var buffer = result.Buffer;
@@ -71,7 +71,7 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
             static reader => Interrupt((PipeReader)reader!), request.BodyReader);
         var body = request.ContentLength <= maxSize
             ? await ReadIntoAsync(GC.AllocateUninitializedArray<byte>((int)size), request, transfer)
-            : await ReadRestAsync(request.BodyReader, transfer);
+            : await ReadRestAsync(request, transfer);
         if (transfer.CutOff.IsCancellationRequested)
             request.HttpContext.CloseAfterwards();
         lease.Resize((long)body.Value.Length * copies);
@@ -86,7 +86,7 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
         {
             readSize?.Expect(value.Length - filled);
             // Kestrel throws if the body ends early.
-            var buffer = (await NextAsync(reader)).Buffer;
+            var buffer = (await NextAsync(request)).Buffer;
             readSize?.Expect(0);
             if (transfer.CutOff.IsCancellationRequested)
                 return Consume(reader, buffer, TooSlow);
@@ -98,11 +98,12 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
         return new Body(value);
     }
 
-    private async ValueTask<Body> ReadRestAsync(PipeReader reader, SlowTransfer transfer)
+    private async ValueTask<Body> ReadRestAsync(HttpRequest request, SlowTransfer transfer)
     {
+        var reader = request.BodyReader;
         while (true)
         {
-            var result = await NextAsync(reader);
+            var result = await NextAsync(request);
             var buffer = result.Buffer;
             if (buffer.Length > maxSize)
                 return Consume(reader, buffer, _tooLarge);
@@ -143,17 +144,26 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
     /// Kestrel tries to read the rest of the body and logs an error.
     /// </summary>
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    private static async ValueTask<ReadResult> NextAsync(PipeReader reader)
+    private async ValueTask<ReadResult> NextAsync(HttpRequest request)
     {
+        long? waitsSince = null;
         try
         {
-            return await reader.ReadAsync();
+            var read = request.BodyReader.ReadAsync();
+            if (!read.IsCompleted)
+                waitsSince = settings.TimeProvider.GetTimestamp();
+            return await read;
         }
         catch (IOException error) when (error is not (ConnectionResetException or BadHttpRequestException))
         {
             if (error.InnerException is OverflowException)
                 throw new BadHttpRequestException(error.Message, error);
             throw new ConnectionResetException(error.Message, error);
+        }
+        finally
+        {
+            if (waitsSince is { } began)
+                Exchange.Of(request.HttpContext).Trail.AddBody(settings.TimeProvider.GetElapsedTime(began));
         }
     }
 

@@ -1,3 +1,5 @@
+using KvMessages.Sampling;
+
 namespace KvHttp.Store;
 
 /// <summary>A validated entity request, without its body.</summary>
@@ -31,40 +33,45 @@ internal readonly record struct EntityOptions(
     /// <summary>Besides a PUT's value, each replica's message or journal event holds a copy.</summary>
     public int Copies => 1 + Quorum.From;
 
-    public ClientRequest ToRequest(ReadOnlyMemory<byte> value, MemoryLease memory) => Operation switch
-    {
-        Operation.Put => new PutEntity(Key, Quorum, Timeout, value, ExpiresAt)
+    public ClientRequest ToRequest(ReadOnlyMemory<byte> value, MemoryLease memory, TrailRef trail = default) =>
+        Operation switch
         {
-            Given = Given,
-            TimeToLive = TimeToLive,
-            KeepsExpiry = KeepsExpiry,
-            Condition = Condition,
-            Window = Window,
-            NotAfter = NotAfter,
-            Memory = memory,
-        },
-        Operation.Delete => new DeleteEntity(Key, Quorum, Timeout)
-        {
-            Given = Given,
-            Condition = Condition,
-            Window = Window,
-            NotAfter = NotAfter,
-            Memory = memory,
-        },
-        Operation.Add => new AddEntity(Key, Quorum, Timeout, By)
-        {
-            Given = Given,
-            TimeToLive = TimeToLive,
-            Bounds = Bounds,
-            Memory = memory,
-        },
-        Operation.Expire => new ExpireEntity(Key, Quorum, Timeout, Condition)
-        {
-            Given = Given,
-            TimeToLive = TimeToLive,
-            NotAfter = NotAfter,
-            Memory = memory,
-        },
-        _ => new GetEntity(Key, Quorum, Timeout) { Given = Given, Memory = memory },
-    };
+            Operation.Put => new PutEntity(Key, Quorum, Timeout, value, ExpiresAt)
+            {
+                Given = Given,
+                TimeToLive = TimeToLive,
+                KeepsExpiry = KeepsExpiry,
+                Condition = Condition,
+                Window = Window,
+                NotAfter = NotAfter,
+                Memory = memory,
+                Trail = trail,
+            },
+            Operation.Delete => new DeleteEntity(Key, Quorum, Timeout)
+            {
+                Given = Given,
+                Condition = Condition,
+                Window = Window,
+                NotAfter = NotAfter,
+                Memory = memory,
+                Trail = trail,
+            },
+            Operation.Add => new AddEntity(Key, Quorum, Timeout, By)
+            {
+                Given = Given,
+                TimeToLive = TimeToLive,
+                Bounds = Bounds,
+                Memory = memory,
+                Trail = trail,
+            },
+            Operation.Expire => new ExpireEntity(Key, Quorum, Timeout, Condition)
+            {
+                Given = Given,
+                TimeToLive = TimeToLive,
+                NotAfter = NotAfter,
+                Memory = memory,
+                Trail = trail,
+            },
+            _ => new GetEntity(Key, Quorum, Timeout) { Given = Given, Memory = memory, Trail = trail },
+        };
 }

@@ -15,21 +15,27 @@ internal sealed class PageReader(
     /// <returns>The last <see cref="RangeChunk"/>, or why there is no page.</returns>
     public ValueTask<ClientReply> ReadAsync(HttpContext context, RangeEntities request, Action<RangeChunk> take)
     {
+        var exchange = Exchange.Of(context);
+        request = request with { Trail = exchange.Trail.Ref };
         var size = SizeOf(request);
         var weight = (int)Math.Clamp(FullPage * size / settings.ListingPageSize, 1, FullPage);
         // Through a view, it holds the keys' images as well.
         var bytes = ChunkReader.ChargeOf(request, request.Listing!.View is null ? size : 2 * size);
         return admission.ScanAsync(
-            Requester.Of(context), Work.OfScan(request, size, _listings) with { Weight = weight },
-            new(MemoryUse.Scan, request.Memory!, bytes), request.Timeout, left => FetchAsync(request, left, take));
+            Requester.Of(exchange), Work.OfScan(request, size, _listings) with { Weight = weight },
+            new(MemoryUse.Scan, request.Memory!, bytes), request.Timeout,
+            left => FetchAsync(exchange, request, left, take));
     }
 
-    private async ValueTask<ClientReply> FetchAsync(RangeEntities request, TimeSpan left, Action<RangeChunk> take)
+    private async ValueTask<ClientReply> FetchAsync(
+        Exchange exchange, RangeEntities request, TimeSpan left, Action<RangeChunk> take)
     {
         var reply = await _chunks.FirstAsync(request, left);
         while (reply is RangeChunk chunk)
         {
             take(chunk);
+            // The page's bytes count with its response.
+            exchange.Meter.Load.AddPart(exchange.Context, chunk.Entries.Count, bytes: 0, chunk.IsLast ? Work.Scan : 0);
             if (chunk.IsLast)
                 return chunk;
             reply = await _chunks.NextAsync(request, chunk);

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using KvHttp.Access;
 using KvHttp.Logging;
 using KvMessages.Access;
@@ -40,7 +41,7 @@ internal sealed class RangeRoute(
         using var permit = grants.Follow(context, MayRead(request));
         await using var cutOff = permit?.Revoked.Register(context.Abort) ?? default;
         using var lease = admission.Memory.Lease();
-        request = request with { Memory = lease };
+        request = request with { Memory = lease, Trail = Exchange.Of(context).Trail.Ref };
         var reply = await FirstAsync(context, request);
         if (reply is not RangeChunk first)
         {
@@ -68,9 +69,15 @@ internal sealed class RangeRoute(
     private ValueTask<ClientReply> FirstAsync(HttpContext context, RangeEntities request) =>
         ScanAsync(Requester.Of(context), request, request.Timeout, left => _chunks.FirstAsync(request, left));
 
-    private ValueTask<ClientReply> NextAsync(HttpContext context, RangeEntities request, RangeChunk first) => ScanAsync(
-        new Requester(Requester.Of(context).Client, IsUnderway: true), request, settings.RangeIdleTimeout,
-        _ => _chunks.NextAsync(request, first));
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
+    private async ValueTask<ClientReply> NextAsync(HttpContext context, RangeEntities request, RangeChunk first)
+    {
+        var (exchange, began) = (Exchange.Of(context), settings.TimeProvider.GetTimestamp());
+        var from = Requester.Of(exchange) with { IsUnderway = true, Gone = default };
+        var reply = await ScanAsync(from, request, settings.RangeIdleTimeout, _ => _chunks.NextAsync(request, first));
+        exchange.Took += settings.TimeProvider.GetElapsedTime(began);
+        return reply;
+    }
 
     /// <summary>Until it is read, a chunk counts as the largest possible.</summary>
     private ValueTask<ClientReply> ScanAsync(
@@ -159,6 +166,9 @@ internal sealed class RangeRoute(
         if (chunk.IsLast)
             writer.WriteEnd(chunk.LeftOut);
 
+        var exchange = Exchange.Of(context);
+        exchange.Meter.Load.AddPart(context, chunk.Entries.Count, writer.Written - exchange.Size.Streamed, Work.Scan);
+        exchange.Size.Streamed = writer.Written;
         pace.Allow(writer.Written);
         idle.CancelAfter(settings.RangeIdleTimeout);
         try

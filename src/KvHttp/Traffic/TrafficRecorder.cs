@@ -37,6 +37,8 @@ public sealed class TrafficRecorder : ITraffic
     /// <summary>Counts by key and client, but only while somebody asks.</summary>
     internal LoadTap Load { get; } = new();
 
+    internal SlowLog Slow { get; } = new();
+
     public TrafficReport Report()
     {
         CloseIntervals(_time.GetTimestamp());

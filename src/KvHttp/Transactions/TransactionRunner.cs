@@ -13,6 +13,7 @@ internal sealed class TransactionRunner(HttpSettings settings, EntityGate gate, 
             Memory = lease,
             NotAfter = BatchExpiry.In(context.Request.Headers) is { } time and < long.MaxValue ? time : null,
             Span = Exchange.Of(context).Span,
+            Trail = Exchange.Of(context).Trail.Ref,
         };
 
     public async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(

@@ -6,7 +6,7 @@ namespace KvHttp.Transactions;
 
 /// <summary><c>/v0/view</c>: POST opens a view, PUT renews it, and DELETE closes it.</summary>
 internal sealed class ViewRoute(
-    HttpSettings settings, GrantCheck grants, EntityCheck entities, EntityGate gate, Admission admission)
+    HttpSettings settings, GrantCheck grants, EntityCheck entities, EntityGate gate, Admission admission, ILogger log)
 {
     /// <summary>
     /// Each rank has its own ceiling, so that no crowd keeps a higher rank from renewing its view. All these requests
@@ -14,6 +14,8 @@ internal sealed class ViewRoute(
     /// </summary>
     private readonly Dictionary<ViewRank, Ceiling> _ceilings = Enum.GetValues<ViewRank>().ToDictionary(
         rank => rank, _ => new Ceiling(2, "requests for views arrive faster than the node can serve them"));
+
+    private readonly ViewHolders _holders = new(settings.TimeProvider, log);
 
     public ValueTask HandleAsync(HttpContext context)
     {
@@ -50,7 +52,14 @@ internal sealed class ViewRoute(
             "PUT" => new RenewView(query.Id, grants.MayRead(context), timeout),
             _ => new CloseView(query.Id, grants.MayRead(context), timeout),
         };
-        return request with { Quorum = usual.Quorum, Given = usual.Given, Span = Exchange.Of(context).Span };
+        var exchange = Exchange.Of(context);
+        return request with
+        {
+            Quorum = usual.Quorum,
+            Given = usual.Given,
+            Span = exchange.Span,
+            Trail = exchange.Trail.Ref,
+        };
     }
 
     /// <summary>A browser sends a POST that is not JSON to any origin, so any web page could take all views.</summary>
@@ -63,6 +72,7 @@ internal sealed class ViewRoute(
     private async ValueTask AnswerAsync(HttpContext context, ViewRequest request)
     {
         var reply = await AskAsync(context, request);
+        _holders.Observe(Exchange.Of(context).Slot.Client, request, reply);
         if (request is OpenView && reply is ViewOpen open)
             await context.SendAsync(201, ContentTypes.Json, Encoding.ASCII.GetBytes($"{{\"view\":\"{open.Id}\"}}"));
         else if ((request, reply) is (RenewView, ViewOpen) or (CloseView, ViewClosed))

@@ -10,8 +10,7 @@ namespace KvHttp.Watches;
 /// holds one batch in memory while its changes merge in the node.
 /// </summary>
 internal sealed class EventStream(
-    HttpContext context, OpenWatch watch, WatchQuery query, HttpSettings settings, ILogger log,
-    CancellationToken stopping)
+    HttpContext context, OpenWatch watch, WatchQuery query, HttpSettings settings, ILogger log, WatchPlace place)
 {
     private readonly EventWriter _writer = new(context.Response.BodyWriter, query);
 
@@ -57,6 +56,12 @@ internal sealed class EventStream(
         using var escapes = watch.Charge(_writer.GrowthOf(batch.Events));
         _writer.Write(batch.Events);
         var bytes = batch.Events.OfType<WatchPut>().Sum(put => (long)put.Entry.Value.Length);
+        if (Exchange.Of(context).Meter.Load is { IsOpen: true } tap)
+        {
+            var keys = batch.Events.Count(static change => change is WatchPut or WatchDelete);
+            tap.AddPart(context, keys, query.WantsValues ? bytes : 0);
+        }
+
         return await TryFlushAsync(bytes) ? batch.Stream : null;
     }
 
@@ -73,7 +78,7 @@ internal sealed class EventStream(
 
     /// <returns>Null if the client has closed the connection, which is how streams normally end.</returns>
     private Unavailable? Interruption() =>
-        stopping.IsCancellationRequested ? new Unavailable(OpenWatch.Stopping, settings.RetryAfter) : null;
+        place.WhyEnded is { } reason ? new Unavailable(reason, settings.RetryAfter) : null;
 
     /// <param name="valueBytes">Large values may take longer while memory is short.</param>
     private async Task<bool> TryFlushAsync(long valueBytes = 0)
@@ -83,7 +88,7 @@ internal sealed class EventStream(
         using var transfer = flush.IsCompleted ? null : watch.GiveWayIfSlow(valueBytes, context);
         try
         {
-            var flushed = await flush.WaitAsync(settings.RangeIdleTimeout, settings.TimeProvider, stopping);
+            var flushed = await flush.WaitAsync(settings.RangeIdleTimeout, settings.TimeProvider, place.Ended);
             return !flushed.IsCompleted && !context.RequestAborted.IsCancellationRequested;
         }
         catch (Exception error) when (error is TimeoutException or OperationCanceledException)

@@ -9,8 +9,6 @@ internal sealed class OpenWatch(
     WatchRequest request, IActorRef front, MemoryBudget memory, HttpSettings settings, ILogger log, ReadPermit? permit,
     params CancellationToken[] interruptions) : IDisposable
 {
-    public const string Stopping = "the node is stopping; reconnect to any node";
-
     /// <summary>A watch replies by its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 

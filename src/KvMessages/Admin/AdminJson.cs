@@ -10,4 +10,5 @@ namespace KvMessages.Admin;
 [JsonSerializable(typeof(NodeReport))]
 [JsonSerializable(typeof(ClusterReport))]
 [JsonSerializable(typeof(KeyReport))]
+[JsonSerializable(typeof(SlowReport))]
 public sealed partial class AdminJson : JsonSerializerContext;

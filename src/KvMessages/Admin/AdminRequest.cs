@@ -13,6 +13,9 @@ public sealed record DescribeNode : AdminRequest
 
     /// <summary>As <see cref="DescribeCluster.IsBrief"/>.</summary>
     internal bool IsBrief { get; init; }
+
+    /// <summary>Asks for <see cref="NodeReport.Slow"/>.</summary>
+    internal bool WantsSlow { get; init; }
 }
 
 /// <summary>Asks for a <see cref="ClusterReport"/> on all nodes.</summary>
@@ -23,6 +26,16 @@ public sealed record DescribeCluster : AdminRequest
     /// <summary>Each node lists only the peers that are not up, and tells less of its traffic.</summary>
     internal bool IsBrief { get; init; }
 }
+
+/// <summary>Asks for the ring's busiest keys and clients. The answer is the JSON of <c>kv top</c>, as text.</summary>
+public sealed record DescribeTop : AdminRequest
+{
+    /// <summary>How long the nodes sample.</summary>
+    public const int Seconds = 2;
+}
+
+/// <summary>Asks for the slow requests of all nodes. The answer is a <see cref="SlowReport"/>.</summary>
+public sealed record DescribeSlow : AdminRequest;
 
 /// <summary>Asks which replicas hold a key, and in which state. The answer is a <see cref="KeyReport"/>.</summary>
 public sealed record InspectKey(Key Key) : AdminRequest;

@@ -71,6 +71,12 @@ public sealed record NodeReport
     /// <summary>Null unless the node is overloaded. It names clients, and so is not in the JSON either.</summary>
     internal RefusedWork? Overload { get; init; }
 
+    /// <summary>Null while the node has room for another watch. It names a client too.</summary>
+    internal FullLimit? FullWatches { get; init; }
+
+    /// <summary>Null unless asked for, and from a release that keeps no slow requests. Not in the JSON.</summary>
+    internal SlowReport? Slow { get; init; }
+
     /// <summary>Moves the texts of failures into the details of the observed faults.</summary>
     internal NodeReport ForAdmins() => this with
     {

@@ -37,4 +37,7 @@ public sealed record Unavailable(string Detail, TimeSpan RetryAfter) : ClientRep
 {
     /// <summary>The node is well, but the key's value has expired early, so it does not count as absent yet.</summary>
     internal bool IsEarlyExpiry { get; init; }
+
+    /// <summary>If there was no room for a view: the open ones that are in its way.</summary>
+    internal IReadOnlyList<Version>? Views { get; init; }
 }

@@ -10,6 +10,9 @@ internal sealed record LoadSample(LoadCounts Total, Ranking Keys, Ranking Client
 
     /// <summary>Nothing was counted, since the node runs as many samples as it allows.</summary>
     public bool IsDeclined { get; init; }
+
+    /// <summary>The watches that were open at the sample's end, by client. Each counts as one read.</summary>
+    public Ranking Watches { get; init; } = Ranking.Empty;
 }
 
 /// <summary>What requests are counted under.</summary>
@@ -20,13 +23,32 @@ internal sealed record LoadSample(LoadCounts Total, Ranking Keys, Ranking Client
 internal readonly record struct LoadName(string Kind, string Text);
 
 /// <param name="Refused">The reads and writes that got 429 or 503.</param>
-/// <param name="Bytes">The size of the values and listings that were sent either way.</param>
+/// <param name="Bytes">The size of the values, listings and streams that were sent either way.</param>
 internal readonly record struct LoadCounts(long Reads, long Writes, long Refused, long Bytes)
 {
+    /// <summary>A small request takes about as much CPU time as this many bytes of a large value.</summary>
+    public const int Unit = 2 << 10;
+
     public long Requests => Reads + Writes;
 
+    /// <summary>The entries that were read, written, listed or streamed.</summary>
+    public long Keys { get; init; }
+
+    /// <summary>
+    /// What ballots and scans have cost beyond their requests and bytes. The operations of a batch share their
+    /// messages, and so make it negative.
+    /// </summary>
+    public long Surcharge { get; init; }
+
+    /// <summary>The cost by which admission shares a node, in bytes.</summary>
+    public long Work => Requests * Unit + Bytes + Surcharge;
+
     public LoadCounts Plus(LoadCounts other) =>
-        new(Reads + other.Reads, Writes + other.Writes, Refused + other.Refused, Bytes + other.Bytes);
+        new(Reads + other.Reads, Writes + other.Writes, Refused + other.Refused, Bytes + other.Bytes)
+        {
+            Keys = Keys + other.Keys,
+            Surcharge = Surcharge + other.Surcharge,
+        };
 }
 
 /// <param name="Counts">Never more than the truth.</param>

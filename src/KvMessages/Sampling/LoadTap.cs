@@ -16,6 +16,9 @@ internal sealed class LoadTap
     /// <summary>Ask before working out what to <see cref="Add"/>: this is all that an ordinary request pays.</summary>
     public bool IsOpen => _samples is not null;
 
+    /// <summary>Null until the node's listener has started.</summary>
+    public IOpenWatches? Watches { get; set; }
+
     /// <summary>Begins a sample, which must be closed.</summary>
     /// <param name="duration">Later requests do not count, so rates stay true if a busy node closes it late.</param>
     /// <returns>Null if <see cref="MaxSamples"/> are being taken.</returns>
@@ -47,7 +50,7 @@ internal sealed class LoadTap
     {
         lock (_lock)
             _samples = _samples?.Where(other => other != sample).ToArray() is { Length: > 0 } others ? others : null;
-        return sample.Result();
+        return sample.Result() with { Watches = Watches?.ByClient() ?? Ranking.Empty };
     }
 
     /// <summary>For the tap's use only.</summary>

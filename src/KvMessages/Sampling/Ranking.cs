@@ -7,12 +7,12 @@ namespace KvMessages.Sampling;
 internal sealed record Ranking(IReadOnlyList<LoadRow> Rows, long Unlisted)
 {
     /// <summary>Enough for a row's numbers and tags on the wire.</summary>
-    private const int RowOverhead = 64;
+    private const int RowOverhead = 80;
 
     public static readonly Ranking Empty = new([], 0);
 
     /// <summary>Sums the rows of each name. A ranking that lacks the name adds to the doubt about it.</summary>
-    /// <returns>Ordered by the requests that are certain, so that doubt never puts a name first.</returns>
+    /// <returns>Ordered by the work that is certain, so that doubt never puts a name first.</returns>
     public static Ranking Merge(IReadOnlyList<Ranking> parts)
     {
         var unlisted = parts.Sum(part => part.Unlisted);
@@ -26,7 +26,7 @@ internal sealed record Ranking(IReadOnlyList<LoadRow> Rows, long Unlisted)
             }
         }
 
-        var rows = sums.Values.OrderByDescending(row => row.Counts.Requests)
+        var rows = sums.Values.OrderByDescending(row => row.Counts.Work)
             .ThenBy(row => row.Name.Text, StringComparer.Ordinal).ThenBy(row => row.Name.Kind, StringComparer.Ordinal);
         return new Ranking([.. rows], unlisted);
     }
@@ -35,14 +35,16 @@ internal sealed record Ranking(IReadOnlyList<LoadRow> Rows, long Unlisted)
     public Ranking Within(int bytes)
     {
         var kept = new List<LoadRow>();
-        foreach (var row in Rows.OrderByDescending(row => row.AtMost))
+        var unlisted = Unlisted;
+        foreach (var row in Rows.OrderByDescending(row => row.Counts.Work))
         {
             bytes -= RowOverhead + Encoding.UTF8.GetByteCount(row.Name.Kind + row.Name.Text);
             if (bytes < 0)
-                return new Ranking(kept, Math.Max(Unlisted, row.AtMost));
-            kept.Add(row);
+                unlisted = Math.Max(unlisted, row.AtMost);
+            else
+                kept.Add(row);
         }
 
-        return new Ranking(kept, Unlisted);
+        return new Ranking(kept, unlisted);
     }
 }

@@ -1,56 +1,59 @@
 namespace KvMessages.Sampling;
 
 /// <summary>
-/// Finds the busiest names in bounded memory, by Space-Saving (Metwally, Agrawal and El Abbadi, 2005): once all rows
-/// are taken, a new name replaces the least busy one, whose count becomes the doubt about the new one. Of n requests,
-/// no row lacks more than n / capacity, and every name with more than that has a row.
+/// Finds the names with the most work in bounded memory, by Space-Saving (Metwally, Agrawal and El Abbadi, 2005): once
+/// all rows are taken, a new name replaces the least busy one, whose work becomes the doubt about the new one. Every
+/// name with more than 1 / capacity of all work has a row.
 /// </summary>
 /// <param name="capacity">The number of rows; at least 1.</param>
 internal sealed class SpaceSaving(int capacity)
 {
-    private readonly Dictionary<LoadName, (LoadCounts Counts, long Uncounted)> _rows = [];
+    private readonly Dictionary<LoadName, (LoadCounts Counts, Doubt Doubt)> _rows = [];
 
-    /// <summary>Each name once, by a count that it has had. Counts only grow, so they are updated on demand.</summary>
+    /// <summary>Each name once, by the work that it has had. Work only grows, so it is updated on demand.</summary>
     private readonly PriorityQueue<LoadName, long> _leastBusy = new();
 
-    /// <summary>The count of the row that was replaced last, which no earlier one exceeds.</summary>
-    private long _replaced;
+    /// <summary>The most that any replaced name may have had.</summary>
+    private Doubt _replaced;
 
-    /// <param name="counts">Without requests, they add to an earlier request, and so take no row.</param>
+    /// <param name="counts">Without work, they add to an earlier request, and so take no row.</param>
     public void Add(LoadName name, LoadCounts counts)
     {
         if (_rows.TryGetValue(name, out var row))
         {
-            _rows[name] = (row.Counts.Plus(counts), row.Uncounted);
+            _rows[name] = (row.Counts.Plus(counts), row.Doubt);
             return;
         }
 
-        if (counts.Requests == 0)
+        if (counts.Work == 0)
             return;
         if (_rows.Count == capacity)
-            _replaced = RemoveLeastBusy();
+            RemoveLeastBusy();
         _rows.Add(name, (counts, _replaced));
-        _leastBusy.Enqueue(name, counts.Requests + _replaced);
+        _leastBusy.Enqueue(name, counts.Work + _replaced.Work);
     }
 
-    public Ranking ToRanking() =>
-        new([.. _rows.Select(row => new LoadRow(row.Key, row.Value.Counts, row.Value.Uncounted))], _replaced);
+    public Ranking ToRanking() => new(
+        [.. _rows.Select(row => new LoadRow(row.Key, row.Value.Counts, row.Value.Doubt.Requests))], _replaced.Requests);
 
-    /// <returns>The most requests that the name may have had.</returns>
-    private long RemoveLeastBusy()
+    private void RemoveLeastBusy()
     {
         while (_leastBusy.TryDequeue(out var name, out var queued))
         {
-            var (counts, uncounted) = _rows[name];
-            if (counts.Requests + uncounted == queued)
+            var (counts, doubt) = _rows[name];
+            if (counts.Work + doubt.Work == queued)
             {
                 _rows.Remove(name);
-                return queued;
+                _replaced = new Doubt(queued, Math.Max(_replaced.Requests, counts.Requests + doubt.Requests));
+                return;
             }
 
-            _leastBusy.Enqueue(name, counts.Requests + uncounted);
+            _leastBusy.Enqueue(name, counts.Work + doubt.Work);
         }
 
         throw new InvalidOperationException($"{_rows.Count} rows are taken, but none is queued");
     }
+
+    /// <summary>The most that a name may have had before it got its row.</summary>
+    private readonly record struct Doubt(long Work, long Requests);
 }

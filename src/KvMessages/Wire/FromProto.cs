@@ -161,6 +161,10 @@ internal static class FromProto
             {
                 Load = proto.Load is { } load ? LoadFormat.Read(load) : null,
                 Overload = proto.Overload is { } overload ? LoadFormat.Read(overload) : null,
+                FullWatches = proto.FullWatches is { } full ? LoadFormat.Read(full) : null,
+                Slow = proto.SlowJson.IsEmpty
+                    ? null
+                    : JsonSerializer.Deserialize(proto.SlowJson.Span, AdminJson.Default.SlowReport),
                 Observed = proto.Failures.Count > 0 ? report.Observed?.Select(WithFailure).ToList() : report.Observed,
             };
         }

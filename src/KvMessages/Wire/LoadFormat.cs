@@ -3,14 +3,22 @@ using KvMessages.Sampling;
 
 namespace KvMessages.Wire;
 
-/// <summary>Maps a <see cref="LoadSample"/>, its request and <see cref="RefusedWork"/> to kv.proto and back.</summary>
+/// <summary>Maps a node's load, as its report tells it, and the request for that to kv.proto and back.</summary>
 internal static class LoadFormat
 {
-    public static Proto.DescribeNode Write(DescribeNode request) =>
-        new() { SampleMs = (uint)request.SampleFor.TotalMilliseconds, IsBrief = request.IsBrief };
+    public static Proto.DescribeNode Write(DescribeNode request) => new()
+    {
+        SampleMs = (uint)request.SampleFor.TotalMilliseconds,
+        IsBrief = request.IsBrief,
+        WantsSlow = request.WantsSlow,
+    };
 
-    public static DescribeNode Read(Proto.DescribeNode proto) =>
-        new() { SampleFor = TimeSpan.FromMilliseconds((long)proto.SampleMs), IsBrief = proto.IsBrief };
+    public static DescribeNode Read(Proto.DescribeNode proto) => new()
+    {
+        SampleFor = TimeSpan.FromMilliseconds((long)proto.SampleMs),
+        IsBrief = proto.IsBrief,
+        WantsSlow = proto.WantsSlow,
+    };
 
     public static Proto.LoadSample Write(LoadSample sample) => new()
     {
@@ -18,10 +26,20 @@ internal static class LoadFormat
         Keys = Write(sample.Keys),
         Clients = Write(sample.Clients),
         IsDeclined = sample.IsDeclined,
+        Watches = sample.Watches.Rows.Count > 0 ? Write(sample.Watches) : null,
     };
 
     public static LoadSample Read(Proto.LoadSample proto) =>
-        new(Read(proto.Total), Read(proto.Keys), Read(proto.Clients)) { IsDeclined = proto.IsDeclined };
+        new(Read(proto.Total), Read(proto.Keys), Read(proto.Clients))
+        {
+            IsDeclined = proto.IsDeclined,
+            Watches = Read(proto.Watches),
+        };
+
+    public static Proto.FullLimit Write(FullLimit full) =>
+        new() { Limit = full.Limit, Client = full.Client, Held = full.Held };
+
+    public static FullLimit Read(Proto.FullLimit proto) => new(proto.Limit, proto.Client, proto.Held);
 
     public static Proto.RefusedWork Write(RefusedWork work) =>
         new() { Requests = (ulong)work.Requests, Cost = (ulong)work.Cost, Clients = Write(work.Clients) };
@@ -46,6 +64,8 @@ internal static class LoadFormat
         Writes = (ulong)counts.Writes,
         Refused = (ulong)counts.Refused,
         ByteCount = (ulong)counts.Bytes,
+        Keys = (ulong)counts.Keys,
+        Surcharge = counts.Surcharge,
     };
 
     private static Ranking Read(Proto.Ranking? proto) =>
@@ -56,7 +76,11 @@ internal static class LoadFormat
 
     private static LoadCounts Read(Proto.LoadCounts? proto) => proto is null
         ? default
-        : new LoadCounts(Count(proto.Reads), Count(proto.Writes), Count(proto.Refused), Count(proto.ByteCount));
+        : new LoadCounts(Count(proto.Reads), Count(proto.Writes), Count(proto.Refused), Count(proto.ByteCount))
+        {
+            Keys = Count(proto.Keys),
+            Surcharge = proto.Surcharge,
+        };
 
     private static long Count(ulong count) =>
         count <= long.MaxValue ? (long)count : throw new SerializationException($"a sample has the count {count}");

@@ -207,6 +207,10 @@ internal static class ToProto
         Load = report.Load is { } load ? LoadFormat.Write(load) : null,
         Overload = report.Overload is { } overload ? LoadFormat.Write(overload) : null,
         Failures = { FailuresIn(report.Observed ?? []) },
+        FullWatches = report.FullWatches is { } full ? LoadFormat.Write(full) : null,
+        SlowJson = report.Slow is { } slow
+            ? Wrap(JsonSerializer.SerializeToUtf8Bytes(slow, AdminJson.Default.SlowReport))
+            : ByteString.Empty,
     };
 
     /// <summary>Milliseconds until the deadline, rounded down; null = there is no deadline.</summary>

@@ -60,7 +60,7 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
             Moving = ring.IsMoving || awaitsZones || members.Any(member => member.Report?.Transfer is not null),
             Warnings = WarningsOn(members, health),
         };
-        return BackgroundWarning.AddTo(OverloadWarning.AddTo(cluster));
+        return BackgroundWarning.AddTo(WatchLimitWarning.AddTo(OverloadWarning.AddTo(cluster)));
     }
 
     /// <inheritdoc cref="ClusterReport.AdminHealth"/>

@@ -38,6 +38,7 @@ internal sealed class NodeDescription(
             Storage = Storage(),
             Traffic = status.Traffic.Report(),
             Overload = node.Refusals.Overload(),
+            FullWatches = node.Load.Watches?.Full,
             Hints = HintsOf(hints),
             Repairs = Repairs(),
             AntiEntropy = repairs.AntiEntropy(),
@@ -50,6 +51,14 @@ internal sealed class NodeDescription(
             Observed = health.Sightings.Report(node.Time.GetElapsedTime(0)),
         };
         return WallTimes.Of(report, ringTime);
+    }
+
+    /// <summary>A brief report with the slow requests, which get a quarter of a frame.</summary>
+    public NodeReport WithSlow()
+    {
+        var report = BriefReport.Of(Now(), replication.Ring);
+        var self = new SlowNode(report.Address) { CommitMs = (long)node.Commits.Latest.TotalMilliseconds };
+        return report with { Slow = node.Slow.Report(self, node.Remoting.MaxFrame / 4) };
     }
 
     internal static HintReport HintsOf(HintCounters? counters) => counters is null

@@ -1,4 +1,5 @@
 using KvMessages.Admin;
+using KvNode.Admin.Pbm;
 using KvNode.Admin.Top;
 using KvNode.Lifecycle;
 using KvNode.Requests;
@@ -6,7 +7,7 @@ using KvNode.Requests;
 namespace KvNode.Admin;
 
 /// <summary>
-/// Answers requests for reports on this node, the cluster or a key. Read-only, and idle between requests.
+/// Answers requests for reports on this node, the cluster, its load or a key. Read-only, and idle between requests.
 /// </summary>
 internal sealed class Reporter(NodeContext node, AdminSettings settings, Replication replication, NodeDescription self)
     : UntypedActor
@@ -16,12 +17,27 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
     private readonly SharedReport _full = new();
     private readonly SharedReport _brief = new();
 
+    /// <summary>Askers share a running sample, so that open web pages cannot take all that a node allows.</summary>
+    private Task<string>? _top;
+
+    private RingSampling Sampling => new(node.Remoting, settings, replication, grace: TimeSpan.Zero);
+
     protected override void OnReceive(object message)
     {
         switch (message)
         {
             case DescribeNode { SampleFor.Ticks: > 0 } sampled:
                 StartSample(sampled.SampleFor);
+                break;
+            case DescribeNode { WantsSlow: true }:
+                Sender.Tell(self.WithSlow(), Self);
+                break;
+            case DescribeTop:
+                _top = _top is { IsCompleted: false } ? _top : TopAsync();
+                _ = _top.PipeTo(Sender, Self);
+                break;
+            case DescribeSlow:
+                _ = Sampling.CollectSlowAsync(SlowLog.Capacity, CancellationToken.None).PipeTo(Sender, Self);
                 break;
             case DescribeNode describe:
                 Sender.Tell(describe.IsBrief ? BriefReport.Of(self.Now(), replication.Ring) : self.Now(), Self);
@@ -74,6 +90,12 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
     {
         var describe = new Func<NodeReport>(self.Now);
         Context.ActorOf(Props.Create(() => new LoadSampler(node, duration, Sender, describe)));
+    }
+
+    private async Task<string> TopAsync()
+    {
+        var answers = await Sampling.TakeAsync(TimeSpan.FromSeconds(DescribeTop.Seconds), CancellationToken.None);
+        return TopTables.Json(TopReport.Of(DescribeTop.Seconds, TopReport.UsualLimit, answers));
     }
 
     private void Share(ClusterReport report, SharedReport form)

@@ -1,3 +1,4 @@
+using KvMessages.Sampling;
 using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Requests;
@@ -11,6 +12,7 @@ internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, B
     private TimeSpan _until;
     private TimeSpan _timerDue;
     private Turn? _turn;
+    private Acceptors? _acceptors;
 
     /// <summary>Ring time before the read, by which its entry's expiry is judged.</summary>
     private long _readAt;
@@ -43,6 +45,15 @@ internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, B
     public bool IsAlarmSet => Alarm.IsSet;
 
     protected override string SpanName => "kv.ballots";
+
+    protected override Awaiting Awaits => Write.Stage switch
+    {
+        ConditionalStage.Queueing or ConditionalStage.Pausing => Awaiting.BusyKey,
+        ConditionalStage.Reading or ConditionalStage.Voting => Awaiting.Replicas,
+        _ => Awaiting.Other,
+    };
+
+    protected override IReadOnlyList<IReplicaNode> Replicas => _acceptors?.Nodes ?? [];
 
     private ConditionalWrite Write => field ??= new ConditionalWrite(this, Replication.WriteClock);
 
@@ -129,6 +140,7 @@ internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, B
         {
             Given = Request.Given,
             Span = Span,
+            Trail = Request.Trail,
             IsStep = true,
         };
         Coordinator.Asks.Spawn(SingleCoordinator.Props(new RunningRead(get, Self, Replication)));
@@ -137,7 +149,8 @@ internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, B
     public void AskAll(Ballot ballot, int round, ReplicaRequest request)
     {
         request = request with { Ring = Replication.VersionOf(ballot.Ring), Deadline = _until };
-        var acceptors = ballot.Quorum.Acceptors;
+        var acceptors = _acceptors = ballot.Quorum.Acceptors;
+        Unanswered = ReplicaSet.First(acceptors.Nodes.Count);
         // With a client, the answers count for the replicas' health.
         var client = !IsClosing && Request.Quorum == acceptors.Owners ? Request : null;
         foreach (var (position, node) in acceptors.Nodes.Index())

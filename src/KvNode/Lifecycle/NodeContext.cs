@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using KvMessages.Admin;
 using KvMessages.Sampling;
 using Microsoft.Extensions.Logging;
 
@@ -18,6 +19,9 @@ internal sealed record NodeContext(
 
     /// <summary>Where the listener's requests can be sampled.</summary>
     public LoadTap Load { get; init; } = new();
+
+    /// <summary>Where the listener keeps its slow requests.</summary>
+    public SlowLog Slow { get; init; } = new();
 
     /// <summary>Where the listener reports the requests that overload has refused.</summary>
     public RefusalRecorder Refusals { get; } = new(Time);

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using KvMessages.Peer;
+using KvMessages.Sampling;
 using KvNode.Lifecycle;
 using KvNode.Peers.Breaker;
 
@@ -9,7 +10,7 @@ namespace KvNode.Peers;
 /// One node of the ring, this one included, as the coordinators see it: its health, the requests open at it, and its
 /// replicas. Safe to use from all threads: coordinators ask, the <c>PeerMonitor</c> tells what it learns.
 /// </summary>
-public sealed class Peer
+public sealed class Peer : IReplicaNode
 {
     /// <summary>Why no other node is asked at first, see <see cref="Clock.HybridClock.IsApart"/>.</summary>
     internal const string NoPeerHeard = "no other node has answered since this one started";
@@ -53,6 +54,8 @@ public sealed class Peer
     internal event Action? Changed;
 
     public RingMember Member { get; }
+
+    string IReplicaNode.Address => Member.Address;
 
     /// <summary>Records the seconds from each request to its answer; null = not measured.</summary>
     internal Histogram<double>? Answers { get; init; }

@@ -1,3 +1,4 @@
+using KvMessages.Sampling;
 using KvNode.Requests;
 
 namespace KvNode.Ranges;
@@ -23,6 +24,7 @@ internal sealed class PageRounds
     private Key? _after;
     private TimeSpan _began;
     private TimeSpan _until;
+    private TimeSpan _silentSince;
     private ICancelable? _deadline;
     private ICancelable? _review;
     private TimeSpan _reviewAt;
@@ -67,7 +69,7 @@ internal sealed class PageRounds
     {
         _round = round;
         _after = after;
-        _began = Now;
+        _silentSince = _began = Now;
         _until = _began + timeout;
         _wait.BeginRound(_began);
         for (var source = 0; source < _targets.Length; source++)
@@ -87,6 +89,7 @@ internal sealed class PageRounds
         var source = answer.Replica;
         if (_asks[source] is null)
             return;
+        ReportSilence();
         _asks[source] = null;
         if (answer.Reply is not ScannedPage page)
         {
@@ -105,6 +108,7 @@ internal sealed class PageRounds
 
     public void Take(Late late)
     {
+        ReportSilence();
         _review?.Cancel();
         _review = null;
         if (late.IsDeadline)
@@ -128,6 +132,17 @@ internal sealed class PageRounds
         _review = null;
         for (var source = 0; source < _asks.Length; source++)
             StopAsking(source);
+    }
+
+    /// <summary>Tells the request's trail which nodes the round has waited for since its last message.</summary>
+    private void ReportSilence()
+    {
+        var (now, unanswered, waits) = (Now, default(ReplicaSet), default(StoreWaits));
+        for (var source = 0; source < _asks.Length; source++)
+            unanswered = _asks[source] is null ? unanswered : unanswered.With(source);
+        waits.AddSilence(now - _silentSince, unanswered);
+        _silentSince = now;
+        _plan.Request.Trail.Report(key: null, waits, _plan.Sources);
     }
 
     private void Review()

@@ -16,6 +16,9 @@ internal interface ICoordinator
 
     TimeSpan Now { get; }
 
+    /// <summary>When the present message was taken. The requests of a batch share one reading of the clock.</summary>
+    TimeSpan ReceivedAt { get; }
+
     /// <summary>Sends the request a message later. Only one may be pending.</summary>
     void Schedule(TimeSpan due, object message);
 }

@@ -6,14 +6,14 @@ namespace KvNode.Requests;
 /// </summary>
 internal struct ReplyGuard
 {
-    private bool _isAnswered;
+    public bool IsAnswered { get; private set; }
 
     /// <summary>Call this before sending the answer, or handing the request to another coordinator.</summary>
     /// <exception cref="InvalidOperationException">It was called before.</exception>
     public void MarkAnswered()
     {
-        if (_isAnswered)
+        if (IsAnswered)
             throw new InvalidOperationException("a coordinator tried to answer its request twice");
-        _isAnswered = true;
+        IsAnswered = true;
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using KvMessages.Sampling;
 
 namespace KvNode.Requests;
 
@@ -9,6 +10,10 @@ namespace KvNode.Requests;
 internal abstract class RunningRequest(ClientRequest request, IActorRef replyTo, Replication replication)
 {
     private ReplyGuard _reply;
+    private StoreWaits _waits;
+
+    /// <summary>When the request began, or got its last message.</summary>
+    private TimeSpan _waitsSince;
 
     public ClientRequest Request { get; } = request;
 
@@ -32,9 +37,19 @@ internal abstract class RunningRequest(ClientRequest request, IActorRef replyTo,
 
     protected abstract string SpanName { get; }
 
+    /// <summary>What the core waits for between two messages.</summary>
+    protected abstract Awaiting Awaits { get; }
+
+    /// <summary>The replicas, by the positions of their answers.</summary>
+    protected abstract IReadOnlyList<IReplicaNode> Replicas { get; }
+
+    /// <summary>Whoever asks a replica adds it, so that a slow request can name those that it has waited for.</summary>
+    protected ReplicaSet Unanswered { get; set; }
+
     public void Start(ICoordinator coordinator)
     {
         Coordinator = coordinator;
+        _waitsSince = coordinator.Until - Request.Timeout;
         Span = Spans.BeginUnder(Request.Span, SpanName, ActivityKind.Internal);
         Begin();
     }
@@ -42,6 +57,8 @@ internal abstract class RunningRequest(ClientRequest request, IActorRef replyTo,
     /// <returns>False for a message that it does not know.</returns>
     public bool Receive(object message)
     {
+        if (Request.Trail.Trail is not null && !_reply.IsAnswered)
+            CountWait(endedBy: message);
         if (message is not AskArguments again)
             return PassToCore(message);
         Coordinator.Asks.AskByActor(again);
@@ -61,5 +78,29 @@ internal abstract class RunningRequest(ClientRequest request, IActorRef replyTo,
     protected abstract bool PassToCore(object message);
 
     /// <inheritdoc cref="ReplyGuard.MarkAnswered"/>
-    protected void MarkAnswered() => _reply.MarkAnswered();
+    protected void MarkAnswered()
+    {
+        _reply.MarkAnswered();
+        Request.Trail.Report(Request.IsStep || Request.Key.IsHidden ? null : Request.Key, _waits, Replicas);
+    }
+
+    private void CountWait(object endedBy)
+    {
+        var now = Coordinator.ReceivedAt;
+        var awaited = Awaits;
+        if (awaited == Awaiting.Replicas)
+            _waits.AddSilence(now - _waitsSince, Unanswered);
+        else if (awaited == Awaiting.BusyKey)
+            _waits.BusyKey += now - _waitsSince;
+        _waitsSince = now;
+        if (endedBy is ReplicaAnswer answer)
+            Unanswered = Unanswered.Without(answer.Replica);
+    }
+
+    protected enum Awaiting
+    {
+        Replicas,
+        BusyKey,
+        Other,
+    }
 }

@@ -22,6 +22,8 @@ internal sealed class SingleCoordinator : UntypedActor, ICoordinator
 
     public TimeSpan Now => _scheduler.MonotonicClock;
 
+    public TimeSpan ReceivedAt => Now;
+
     IActorRef ICoordinator.Self => Self;
 
     /// <summary>For one actor, which cannot restart.</summary>

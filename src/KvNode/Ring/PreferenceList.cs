@@ -16,6 +16,9 @@ public readonly struct PreferenceList
 
     public int Count { get; }
 
+    /// <summary>The list, perhaps followed by further nodes. It is no copy.</summary>
+    internal IReadOnlyList<RingMember> Unbounded => _members;
+
     public RingMember this[int position] =>
         (uint)position < (uint)Count ? _members[position] : throw new ArgumentOutOfRangeException(nameof(position));
 

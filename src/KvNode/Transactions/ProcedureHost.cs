@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using KvMessages.Sampling;
 using KvNode.Ballots;
 using KvNode.Requests;
 using KvNode.Transactions.Rules;
@@ -7,7 +8,9 @@ namespace KvNode.Transactions;
 
 /// <summary>Turns the messages of one procedure into tasks. Dispose it when the procedure has ended.</summary>
 /// <param name="span">The steps are traced under it; null = they are not traced.</param>
-internal sealed class ProcedureHost(TransactionContext transactions, Activity? span) : IProcedureHost, IDisposable
+/// <param name="trail">The steps report their waits to it.</param>
+internal sealed class ProcedureHost(TransactionContext transactions, Activity? span, TrailRef trail)
+    : IProcedureHost, IDisposable
 {
     private readonly ActorSystem _system = transactions.Node.System;
     private readonly Replication _replication = transactions.Ballots.Replication;
@@ -34,7 +37,7 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
 
     public Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
         ? ListAsync(range)
-        : AwaitAsync<ClientReply>(then => transactions.Steps.Queue(step with { Span = span }, _batch, reply =>
+        : AwaitAsync<ClientReply>(then => transactions.Steps.Queue(Traced(step), _batch, reply =>
         {
             transactions.Forwarder.Observe(reply);
             then(reply);
@@ -108,6 +111,8 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
         return result.Task;
     }
 
+    private ClientRequest Traced(ClientRequest step) => step with { Span = span, Trail = trail };
+
     private Task<object> AskAsync(TimeSpan timeout, Action<TimedReply> send) =>
         AwaitAsync<object>(then => send(new TimedReply(_system, timeout, then)));
 
@@ -115,7 +120,7 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
     {
         List<Entry> entries = [];
         List<int> sizes = [];
-        var reply = await AwaitAsync<ClientReply>(then => transactions.Steps.Start(range with { Span = span }, then));
+        var reply = await AwaitAsync<ClientReply>(then => transactions.Steps.Start(Traced(range), then));
         while (reply is RangeChunk chunk)
         {
             entries.AddRange(chunk.Entries);

@@ -73,7 +73,9 @@ internal sealed class TransactionContext : IIntentResolver
     public void Finish(ClientRequest request, Stored met, TimeSpan until, Action<ClientReply> answer) =>
         Run(request, async host =>
         {
+            var began = host.Now;
             var reply = await new BlockedRequest(request, new Registers(host, until)).RunAsync(met);
+            request.Trail.ReportBusyKey(host.Now - began);
             answer(reply);
             if (reply is NotEnoughReplicas)
                 Cleanups.Read(request.Key);
@@ -86,7 +88,7 @@ internal sealed class TransactionContext : IIntentResolver
     public void Run(ClientRequest? request, Func<IProcedureHost, Task> procedure) => Actors.Spawn(
         ProcedureActor.Props(async () =>
         {
-            using var host = new ProcedureHost(this, request?.Span);
+            using var host = new ProcedureHost(this, request?.Span, request?.Trail ?? default);
             var requests = request is null ? 0 : 1;
             Interlocked.Add(ref _count, requests);
             try

@@ -80,12 +80,22 @@ internal sealed class TransactionRunner(TransactionContext transactions)
             overdue = _queue.TakeOverdue(Now);
             return true;
         });
+        ReportQueueing(overdue);
         overdue.ForEach(transaction => transaction.AnswerQueuedTooLong(transactions.Steps.Quorum));
+    }
+
+    /// <summary>The time since a transaction's arrival includes the attempts that it has lost to its rivals.</summary>
+    private void ReportQueueing(List<QueuedTransaction> leaving)
+    {
+        var now = Now;
+        foreach (var transaction in leaving)
+            transaction.Request.Trail.ReportBusyKey(now - transaction.Arrival);
     }
 
     private void Run(Group group)
     {
         var hasLeft = false;
+        ReportQueueing(group.Transactions);
         transactions.Metrics.CountGroup(group.Transactions.Count);
         transactions.Run(group.Transactions[0].Request with { Span = SpanOf(group) }, async host =>
         {

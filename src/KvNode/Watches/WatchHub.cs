@@ -117,11 +117,9 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
 
     private void Open(WatchRequest request)
     {
-        if (_isStopping || _sessions.Count >= _limits.Watch.MaxOpen)
+        if (_isStopping)
         {
-            Sender.Tell(_limits.Refusal(_isStopping
-                ? Stopping
-                : $"this node has reached its limit of {_sessions.Count} open watches (kv.watch.max-open)"));
+            Sender.Tell(_limits.Refusal(Stopping));
             return;
         }
 
@@ -134,7 +132,12 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
     private void EndAll(string reason)
     {
         foreach (var (request, session) in _sessions)
-            session.Watch.End(_isStopping && request is WatchKey ? new Unchanged() : _limits.Refusal(reason));
+        {
+            // A poll that does not wait asks for the key's state, so only a read may tell it of no change.
+            var hasWaited = _isStopping && request is WatchKey { Wait.Ticks: > 0 };
+            session.Watch.End(hasWaited ? new Unchanged() : _limits.Refusal(reason));
+        }
+
         Poller.Watches.WakeAll();
     }
 

@@ -4,13 +4,13 @@ namespace KvHttp.Tests.Access;
 
 public sealed class AccessRouteTests
 {
-    private const string Everything = """{"read":[""],"write":[""],"monitor":true}""";
+    private const string Everything = """{"read":[""],"write":[""],"monitor":true,"admin":true}""";
 
     [Theory]
-    [InlineData("idle", """{"read":[],"write":[],"monitor":false}""")]
-    [InlineData("monitor", """{"read":[],"write":[],"monitor":true}""")]
-    [InlineData("reader", """{"read":["a/"],"write":[],"monitor":false}""")]
-    [InlineData("writer", """{"read":["a/"],"write":["a/"],"monitor":false}""")]
+    [InlineData("idle", """{"read":[],"write":[],"monitor":false,"admin":false}""")]
+    [InlineData("monitor", """{"read":[],"write":[],"monitor":true,"admin":false}""")]
+    [InlineData("reader", """{"read":["a/"],"write":[],"monitor":false,"admin":false}""")]
+    [InlineData("writer", """{"read":["a/"],"write":["a/"],"monitor":false,"admin":false}""")]
     [InlineData("admin", Everything)]
     public async Task A_caller_learns_its_own_rights(string caller, string rights)
     {

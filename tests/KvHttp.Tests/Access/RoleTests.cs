@@ -25,6 +25,8 @@ public sealed class RoleTests
         new("GET HEAD", "/v0/cluster", Monitors),
         new("OPTIONS POST", "/v0/cluster", Monitors, 405),
         new("GET HEAD", "/v0/replicas?id=a/1", Readers),
+        new("GET HEAD", "/v0/top", Admins),
+        new("GET HEAD", "/v0/slow", Admins),
         new("GET HEAD", "/v0/ring", AnyReaders),
         new("GET HEAD", "/v0/access", "idle monitor " + AnyReaders),
         new("GET HEAD", "/v0/entity?id=a/1", Readers, 404),

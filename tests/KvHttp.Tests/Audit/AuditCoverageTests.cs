@@ -39,6 +39,8 @@ public sealed class AuditCoverageTests
         ("GET", "/v0/replicas?id=a/1", ["replicas a/1"]),
         ("POST", "/v0/view?prefix=a/", []),
         ("GET", "/v0/cluster", []),
+        ("GET", "/v0/top", []),
+        ("GET", "/v0/slow", []),
         ("GET", "/v0/ring", []),
         ("GET", "/v0/access", []),
         ("GET", "/health/live", []),

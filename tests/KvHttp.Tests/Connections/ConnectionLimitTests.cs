@@ -24,7 +24,7 @@ public sealed class ConnectionLimitTests
         }
 
         Assert.Equal(404, await GetAsync(first));
-        Assert.Single(listener.Log.Lines);
+        Assert.Contains("The largest client is 127.0.0.1, with 1.", Assert.Single(listener.Log.Lines));
         Assert.Contains("kestrel_rejected_connections_total 5", (await listener.SendAsync("GET", "/metrics")).Text);
     }
 

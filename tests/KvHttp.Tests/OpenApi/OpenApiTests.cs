@@ -135,6 +135,7 @@ public sealed class OpenApiTests
     [Theory]
     [InlineData(typeof(ClusterReport))]
     [InlineData(typeof(KeyReport))]
+    [InlineData(typeof(SlowReport))]
     public void A_report_has_the_members_that_are_described(Type report) =>
         AssertDescribed(AdminJson.Default.GetTypeInfo(report)!);
 

@@ -93,9 +93,13 @@ internal static class Provocation
         return await client.ReadAsync();
     }
 
-    public static object Report(AdminRequest request) => request is InspectKey inspect
-        ? new KeyReport(inspect.Key.ToString(), inspect.Key.Partition, [])
-        : new ClusterReport("a:1", 0, new RingReport("01", "02", []), []);
+    public static object Report(AdminRequest request) => request switch
+    {
+        InspectKey inspect => new KeyReport(inspect.Key.ToString(), inspect.Key.Partition, []),
+        DescribeTop => "{}",
+        DescribeSlow => new SlowReport([], []),
+        _ => new ClusterReport("a:1", 0, new RingReport("01", "02", []), []),
+    };
 
     public static LiveRing RingFor(string problem) => problem == "not-ready" ? Usual.RingOf(0) : Usual.Ring;
 

@@ -44,6 +44,7 @@ internal static class Usual
         MinDataRateGrace = TimeSpan.FromSeconds(5),
         SlowTransfer = TimeSpan.FromSeconds(3),
         DiscardRate = 32 << 20,
+        MaxWatches = 1024,
         DefaultWatchWait = TimeSpan.FromSeconds(30),
         MaxWatchWait = TimeSpan.FromMinutes(5),
         WatchTimeout = TimeSpan.FromSeconds(5),
@@ -53,6 +54,7 @@ internal static class Usual
         AuditedWrites = [],
         AuditedReads = [],
         ServerTiming = false,
+        SlowRequest = TimeSpan.FromMilliseconds(250),
     };
 
     public static LiveRing Ring { get; } = RingOf(nodes: 3);

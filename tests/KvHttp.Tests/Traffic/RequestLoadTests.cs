@@ -21,7 +21,66 @@ public sealed class RequestLoadTests
 
         Assert.Equal(["key a/1: 2 1 0 9", "key b: 0 1 0 2"], RowsOf(load.Keys));
         Assert.Equal([" 127.0.0.1: 3 2 0 11"], RowsOf(load.Clients));
-        Assert.Equal(new LoadCounts(3, 2, 0, 11), load.Total);
+        Assert.Equal(new LoadCounts(3, 2, 0, 11) { Keys = 4, Surcharge = -LoadCounts.Unit }, load.Total);
+    }
+
+    [Theory]
+    [InlineData("/v0/entities?start=a", "range")]
+    [InlineData("/v0/watch?prefix=a", "watch")]
+    public async Task A_stream_counts_as_it_leaves_even_if_it_began_before_the_sample(string target, string kind)
+    {
+        await using var listener = await Listener.StartAsync();
+        var entry = ScriptedRange.Entry("a1", new string('v', 100_000));
+        object part = kind == "range" ? new[] { entry } : new WatchEvent[] { new WatchPut(entry) };
+        listener.Front.Answer = _ => new ScriptedRange(Enumerable.Repeat(part, int.MaxValue));
+        using var client = await listener.ConnectAsync();
+        await client.SendAsync(Listener.Request("GET", target));
+        await client.ReadAsync();
+        var tap = listener.Node.Traffic.Load;
+
+        var load = await Eventually.Holds(
+            async () =>
+            {
+                var sample = tap.Open(TimeSpan.FromHours(1), TimeProvider.System)!;
+                for (var read = 0; read < 20; read++)
+                    await client.ReadChunkAsync();
+                return tap.Close(sample);
+            },
+            sample => sample.Total.Keys > 0, "a part is counted", Eventually.Patience);
+
+        var (name, counts, _) = Assert.Single(load.Keys.Rows);
+        Assert.Equal((new LoadName(kind, "a"), 0), (name, counts.Requests));
+        Assert.InRange(counts.Bytes, counts.Keys * 100_000, counts.Keys * 100_010);
+        Assert.Equal(counts, Assert.Single(load.Clients.Rows).Counts);
+    }
+
+    [Fact]
+    public async Task A_listing_counts_its_keys_and_costs_a_scan()
+    {
+        var load = await SampleAsync(Listener.Settings, listener =>
+        {
+            listener.Front.Answer =
+                _ => ScriptedRange.Of([ScriptedRange.Entry("a", "v")], [ScriptedRange.Entry("b", "v")]);
+            return listener.SendAsync("GET", "/v0/keys");
+        });
+
+        Assert.Equal((1, 2, 8 * LoadCounts.Unit), (load.Total.Requests, load.Total.Keys, load.Total.Surcharge));
+    }
+
+    [Fact]
+    public async Task Work_is_what_admission_charges()
+    {
+        var load = await SampleAsync(Listener.Settings, async listener =>
+        {
+            await listener.SendAsync("PUT", "/v0/entity?id=plain", "abc");
+            await listener.SendAsync("PUT", "/v0/entity?id=ballot", "abc", "If-None-Match: *");
+            await listener.PostAsync(Batch.Of("{'op':'put','key':'batched','text':'abc'}"));
+            await listener.TransactAsync(Batch.Of("{'op':'put','key':'transacted','text':'abc'}"));
+        });
+
+        Assert.Equal(
+            [("transacted", 4102), ("ballot", 4099), ("plain", 2051), ("batched", 1027)],
+            Ranking.Merge([load.Keys]).Rows.Select(row => (row.Name.Text, (int)row.Counts.Work)));
     }
 
     [Theory]

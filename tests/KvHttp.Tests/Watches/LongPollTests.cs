@@ -97,6 +97,19 @@ public sealed class LongPollTests
         Assert.Empty(listener.Log.Lines);
     }
 
+    [Fact]
+    public async Task A_stopping_listener_does_not_tell_a_poll_without_a_wait_that_an_unread_key_is_unchanged()
+    {
+        await using var listener = await Listener.StartAsync();
+        listener.Front.Answer = _ => null;
+        var answer = listener.SendAsync("GET", "/v0/watch?id=k&seen=none&wait=0");
+        await Eventually.Holds(() => !listener.Front.Requests.IsEmpty, "the watch is open");
+
+        await listener.Server.StopAsync(TimeSpan.FromSeconds(10));
+
+        Assert.Equal(503, (await answer).Status);
+    }
+
     private static async Task<RawClient> WaitAsync(Listener listener)
     {
         listener.Front.Answer = request => request is WatchKey { Wait.Ticks: > 0 } ? null : new NotFound(2, 3);

@@ -71,6 +71,21 @@ public sealed class SpaceSavingTests
         Assert.Equal(new LoadRow(NameOf(1), Read.Plus(refusal), 0), Assert.Single(sketch.ToRanking().Rows));
     }
 
+    [Fact]
+    public void One_heavy_request_outranks_and_outlasts_many_light_ones()
+    {
+        var sketch = new SpaceSaving(4);
+        sketch.Add(NameOf(0), Read with { Bytes = 16 << 20 });
+        for (var request = 0; request < 1_000; request++)
+            sketch.Add(NameOf(1 + request % 50), Read);
+
+        var ranking = sketch.ToRanking();
+
+        Assert.Equal(NameOf(0), Ranking.Merge([ranking]).Rows[0].Name);
+        Assert.Equal(NameOf(0), Assert.Single(ranking.Within(100).Rows).Name);
+        Assert.InRange(ranking.Within(100).Unlisted, 20, 1_000);
+    }
+
     private static LoadName NameOf(int key) => new("key", $"{key}");
 
     private static Ranking Sketch(int[] requests, int capacity)

@@ -36,6 +36,26 @@ public sealed class NodeReportTests
         Assert.Equal(ToProto.Map(Report).Json, Proto.NodeReport.Parser.ParseFrom(bytes).Json);
     }
 
+    [Fact]
+    public void Slow_requests_watches_and_work_travel_beside_the_JSON_that_monitors_read()
+    {
+        var request = new SlowRequest(7, 300, "::1", "put", 5, SlowSteps.None, ["b:1"]) { Key = "k\u00e9" };
+        var watches = new Ranking([new(new("shop", "::1"), new LoadCounts { Reads = 3 }, 0)], 0);
+        var total = new LoadCounts(1, 0, 0, 9) { Keys = 4, Surcharge = -1024 };
+        var bytes = MessageFormat.Write(Report with
+        {
+            Slow = new([new("a:1")], [request]),
+            FullWatches = new(4, "shop", 3),
+            Load = new(total, Ranking.Empty, Ranking.Empty) { Watches = watches },
+        });
+
+        var report = (NodeReport)MessageFormat.Read(bytes, "NR");
+        Assert.Equivalent(request, Assert.Single(report.Slow!.Requests), strict: true);
+        Assert.Equal((new FullLimit(4, "shop", 3), total), (report.FullWatches, report.Load!.Total));
+        Assert.Equal(watches.Rows, report.Load.Watches.Rows);
+        Assert.Equal(ToProto.Map(Report).Json, Proto.NodeReport.Parser.ParseFrom(bytes).Json);
+    }
+
     private static object Read(Action<JsonObject> change)
     {
         var json = JsonSerializer.SerializeToNode(Report, AdminJson.Default.NodeReport)!.AsObject();

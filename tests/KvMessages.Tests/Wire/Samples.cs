@@ -219,6 +219,7 @@ internal static class Samples
         ["DescribeNode"] = DescribeNode.Instance,
         ["DescribeNode.brief"] = new DescribeNode { IsBrief = true },
         ["DescribeNode.sample"] = new DescribeNode { SampleFor = TimeSpan.FromSeconds(5) },
+        ["DescribeNode.slow"] = new DescribeNode { WantsSlow = true },
         ["NodeReport"] = Report,
         ["NodeReport.declined"] = Report with { Load = LoadSample.Declined },
         ["NodeReport.load"] = Report with

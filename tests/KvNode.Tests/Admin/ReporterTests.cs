@@ -154,6 +154,38 @@ public sealed class ReporterTests : ActorTest
         Assert.Equal("c:1", Assert.Single(ExpectMsg<NodeReport>().Peers).Address);
     }
 
+    [Fact]
+    public void Askers_for_the_load_share_a_running_sample()
+    {
+        var reporter = Start(Settings(Long, Long));
+        reporter.Tell(new DescribeTop(), TestActor);
+        reporter.Tell(new DescribeTop(), TestActor);
+        reporter.Tell(DescribeNode.Instance, TestActor);
+        ExpectMsg<NodeReport>();
+
+        AnswerAll();
+
+        Assert.Same(ExpectMsg<string>(), ExpectMsg<string>());
+        Assert.All(_reporters.Values, probe => Assert.False(probe.HasMessages));
+    }
+
+    [Fact]
+    public void A_node_whose_release_keeps_no_slow_requests_is_named_as_missing()
+    {
+        Start(Settings(Long, Long)).Tell(new DescribeSlow(), TestActor);
+
+        foreach (var (address, probe) in _reporters)
+        {
+            Assert.True(probe.ExpectMsg<DescribeNode>().WantsSlow);
+            var slow = address == "b:1" ? null : new SlowReport([new(address)], []);
+            probe.Reply(ClusterAnswersTests.ReportOf(address) with { Version = "1.0", Slow = slow });
+        }
+
+        Assert.Equal(
+            [("a:1", null), ("b:1", "its release, 1.0, keeps no slow requests"), ("c:1", null)],
+            ExpectMsg<SlowReport>().Nodes.Select(node => (node.Node, node.Reason)));
+    }
+
     private static AdminSettings Settings(TimeSpan reportTimeout, TimeSpan shareReportFor) =>
         new(reportTimeout, shareReportFor, FlushTimeout: Long);
 

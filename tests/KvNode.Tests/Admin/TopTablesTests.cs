@@ -7,7 +7,7 @@ namespace KvNode.Tests.Admin;
 
 public sealed class TopTablesTests
 {
-    private static readonly LoadCounts Counts = new(Reads: 3, Writes: 2, Refused: 1, Bytes: 2048);
+    private static readonly LoadCounts Counts = new(Reads: 3, Writes: 2, Refused: 1, Bytes: 2048) { Keys = 40 };
 
     [Fact]
     public void The_nodes_samples_are_summed_and_a_missing_node_is_named()
@@ -19,19 +19,23 @@ public sealed class TopTablesTests
                 "Sampled 2 of 3 nodes for 2 s: 5 requests/s (3 reads, 2 writes, 1 refused), 2 KiB/s",
                 "Missing: c:1: it is down",
                 "",
-                "REQUESTS/S  READS/S  WRITES/S  REFUSED/S  BYTES/S  KIND  KEY",
-                "5           3        2         1          2 KiB    key   \"k\"",
+                "WORK   REQUESTS/S  READS/S  WRITES/S  REFUSED/S  KEYS/S  BYTES/S  KIND  KEY",
+                "100 %  5           3        2         1          40      2 KiB    key   \"k\"",
                 "",
-                "REQUESTS/S  READS/S  WRITES/S  REFUSED/S  BYTES/S  ADDRESS   API KEY",
-                "5           3        2         1          2 KiB    10.0.0.7  shop",
+                "WORK   REQUESTS/S  READS/S  WRITES/S  REFUSED/S  KEYS/S  BYTES/S  ADDRESS   API KEY",
+                "100 %  5           3        2         1          40      2 KiB    10.0.0.7  shop",
+                "",
+                "OPEN WATCHES  ADDRESS   API KEY",
+                "6             10.0.0.7  shop",
             ],
             TopTables.Text(top).Split('\n'));
         var json = JsonNode.Parse(TopTables.Json(top))!;
         Assert.Equal("""[{"node":"c:1","reason":"it is down"}]""", json["missing"]!.ToJsonString());
         Assert.Equal(
             """[{"kind":"key","key":"k","requestsPerSecond":5,"requests":10,"reads":6,"writes":4,"refused":2,"""
-            + "\"bytes\":4096,\"uncountedAtMost\":0}]",
+            + "\"bytes\":4096,\"keys\":80,\"work\":24576,\"uncountedAtMost\":0}]",
             json["keys"]!.ToJsonString());
+        Assert.Equal("""[{"address":"10.0.0.7","apiKey":"shop","open":6}]""", json["watches"]!.ToJsonString());
     }
 
     [Fact]
@@ -61,6 +65,6 @@ public sealed class TopTablesTests
     {
         var keys = new Ranking([new LoadRow(new LoadName("key", key), Counts, 0)], unlisted);
         var clients = new Ranking([new LoadRow(new LoadName("shop", "10.0.0.7"), Counts, 0)], 0);
-        return new NodeLoad(address, new LoadSample(Counts, keys, clients), Reason: null);
+        return new NodeLoad(address, new LoadSample(Counts, keys, clients) { Watches = clients }, Reason: null);
     }
 }

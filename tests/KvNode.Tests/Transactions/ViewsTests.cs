@@ -61,6 +61,15 @@ public sealed class ViewsTests : ViewStoryTest
     }
 
     [Fact]
+    public void A_refusal_lists_the_views_that_are_in_the_way()
+    {
+        Open("apart/");
+        Version[] rivals = [.. Enumerable.Range(0, ViewRequest.MaxOnKey).Select(_ => Open("a/"))];
+
+        Assert.Equal(rivals, ReplyOf<Unavailable>(Opening("a/b")).Views!);
+    }
+
+    [Fact]
     public void Views_that_are_opened_at_the_same_time_both_stay()
     {
         var slow = Opening().Before("write views");

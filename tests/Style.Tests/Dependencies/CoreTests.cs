@@ -33,7 +33,7 @@ public sealed class CoreTests
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",
         "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention", "RecentRefusals",
         "SpaceSaving", "Ranking", "TopReport", "WindowSize", "TimeKeeper", "Holdover", "TimeFloor",
-        "StepCheck",
+        "StepCheck", "StoreWaits", "SlowReport", "ClientShares",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
         "WatchSource", "Backfill", "ClientCopy", "ReadCredit", "ExpiryScan", "KeyShares", "PageQuota", "BlobUsage",

@@ -14,7 +14,10 @@ internal static class TopTables
         "Rows with ~ are approximate, since there were too many names to count each: the requests are between the two "
         + "numbers, and the other columns may be too low";
 
-    private static readonly string[] Rates = ["REQUESTS/S", "READS/S", "WRITES/S", "REFUSED/S", "BYTES/S"];
+    private static readonly string[] Rates =
+        ["WORK", "REQUESTS/S", "READS/S", "WRITES/S", "REFUSED/S", "KEYS/S", "BYTES/S"];
+
+    private static readonly string[] Client = ["ADDRESS", "API KEY"];
 
     public static string Text(TopReport top)
     {
@@ -29,9 +32,11 @@ internal static class TopTables
         ];
         // Keys come last in their rows, since one may be a kilobyte long.
         if (top.Keys.Count > 0)
-            parts.Add(Table(top.Keys, seconds, ["KIND", "KEY"], name => [name.Kind, AccessFile.Quote(name.Text)]));
+            parts.Add(Table(top.Keys, top, ["KIND", "KEY"], name => [name.Kind, AccessFile.Quote(name.Text)]));
         if (top.Clients.Count > 0)
-            parts.Add(Table(top.Clients, seconds, ["ADDRESS", "API KEY"], name => [name.Text, ApiKeyOf(name) ?? "-"]));
+            parts.Add(Table(top.Clients, top, Client, CellsOfClient));
+        if (top.Watches.Count > 0)
+            parts.Add(WatchTable(top.Watches));
         if (top.Keys.Concat(top.Clients).Any(row => row.Uncounted > 0))
             parts.Add(Approximate);
         return string.Join("\n\n", parts);
@@ -54,19 +59,33 @@ internal static class TopTables
         ["clients"] = ListOf(top.Clients, row => WithCounts(
             new JsonObject { ["address"] = row.Name.Text, ["apiKey"] = ApiKeyOf(row.Name) },
             row.Counts, row.Uncounted, top.Seconds)),
+        ["watches"] = ListOf(top.Watches, row => new JsonObject
+        {
+            ["address"] = row.Name.Text,
+            ["apiKey"] = ApiKeyOf(row.Name),
+            ["open"] = row.Counts.Reads,
+        }),
     }.ToJsonString();
 
     private static string Table(
-        IEnumerable<LoadRow> rows, int seconds, string[] header, Func<LoadName, string[]> cellsOf) => TextTable.Of(
+        IEnumerable<LoadRow> rows, TopReport top, string[] header, Func<LoadName, string[]> cellsOf) => TextTable.Of(
         [.. Rates, .. header],
         rows.Select(row => (string[])
-        [
-            row.Uncounted == 0
-                ? Rate(row.Counts.Requests, seconds)
-                : $"~ {Rate(row.Counts.Requests, seconds)} to {Rate(row.AtMost, seconds)}",
-            Rate(row.Counts.Reads, seconds), Rate(row.Counts.Writes, seconds), Rate(row.Counts.Refused, seconds),
-            Display.Bytes(row.Counts.Bytes / seconds), .. cellsOf(row.Name),
-        ]));
+            [Display.Share(row.Counts.Work, top.Total.Work), .. RatesOf(row, top.Seconds), .. cellsOf(row.Name)]));
+
+    private static string WatchTable(IEnumerable<LoadRow> rows) => TextTable.Of(
+        ["OPEN WATCHES", .. Client], rows.Select(row => (string[])[$"{row.Counts.Reads}", .. CellsOfClient(row.Name)]));
+
+    private static string[] RatesOf(LoadRow row, int seconds) =>
+    [
+        row.Uncounted == 0
+            ? Rate(row.Counts.Requests, seconds)
+            : $"~ {Rate(row.Counts.Requests, seconds)} to {Rate(row.AtMost, seconds)}",
+        Rate(row.Counts.Reads, seconds), Rate(row.Counts.Writes, seconds), Rate(row.Counts.Refused, seconds),
+        Rate(row.Counts.Keys, seconds), Display.Bytes(row.Counts.Bytes / seconds),
+    ];
+
+    private static string[] CellsOfClient(LoadName client) => [client.Text, ApiKeyOf(client) ?? "-"];
 
     /// <summary>Two decimals, so that one request in the longest sample is not 0.</summary>
     private static string Rate(long count, int seconds) =>
@@ -85,6 +104,8 @@ internal static class TopTables
         json["writes"] = counts.Writes;
         json["refused"] = counts.Refused;
         json["bytes"] = counts.Bytes;
+        json["keys"] = counts.Keys;
+        json["work"] = counts.Work;
         json["uncountedAtMost"] = uncounted;
         return json;
     }

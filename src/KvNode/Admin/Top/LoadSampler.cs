@@ -18,7 +18,7 @@ internal sealed class LoadSampler(NodeContext node, TimeSpan duration, IActorRef
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>For each of the two rankings. The whole answer must fit into a frame.</summary>
+    /// <summary>For each of the three rankings. The whole answer must fit into a frame.</summary>
     private int Room => Math.Clamp(node.Remoting.MaxFrame / 8, 16 * 1024, 128 * 1024);
 
     protected override void PreStart()
@@ -41,7 +41,12 @@ internal sealed class LoadSampler(NodeContext node, TimeSpan duration, IActorRef
 
         var load = node.Load.Close(_sample);
         _sample = null;
-        Answer(load with { Keys = load.Keys.Within(Room), Clients = load.Clients.Within(Room) });
+        Answer(load with
+        {
+            Keys = load.Keys.Within(Room),
+            Clients = load.Clients.Within(Room),
+            Watches = load.Watches.Within(Room),
+        });
     }
 
     protected override void PostStop()

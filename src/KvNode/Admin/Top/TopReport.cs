@@ -5,11 +5,14 @@ namespace KvNode.Admin.Top;
 
 /// <summary>The load of a ring: the samples of its nodes, merged.</summary>
 /// <param name="Answers">One for each node, whether or not it has taken a sample.</param>
-/// <param name="Keys">The busiest first; likewise the clients.</param>
+/// <param name="Keys">The one with the most work first; likewise the clients.</param>
+/// <param name="Watches">As <see cref="LoadSample.Watches"/>, the largest client first.</param>
 internal sealed record TopReport(
     int Seconds, IReadOnlyList<NodeLoad> Answers, LoadCounts Total, IReadOnlyList<LoadRow> Keys,
-    IReadOnlyList<LoadRow> Clients)
+    IReadOnlyList<LoadRow> Clients, IReadOnlyList<LoadRow> Watches)
 {
+    public const int UsualLimit = 10;
+
     public IEnumerable<string> Sampled => Answers.Where(one => one.Sample is not null).Select(one => one.Node);
 
     public IEnumerable<NodeLoad> Missing => Answers.Where(one => one.Sample is null);
@@ -20,7 +23,7 @@ internal sealed record TopReport(
         var samples = answers.Select(one => one.Sample).OfType<LoadSample>().ToList();
         return new TopReport(
             seconds, answers, samples.Aggregate(default(LoadCounts), (sum, sample) => sum.Plus(sample.Total)),
-            Busiest(sample => sample.Keys), Busiest(sample => sample.Clients));
+            Busiest(sample => sample.Keys), Busiest(sample => sample.Clients), Busiest(sample => sample.Watches));
 
         LoadRow[] Busiest(Func<LoadSample, Ranking> ranking) =>
             [.. Ranking.Merge([.. samples.Select(ranking)]).Rows.Take(limit)];

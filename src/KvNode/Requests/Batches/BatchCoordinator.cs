@@ -26,6 +26,8 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     /// </summary>
     private TimeSpan _takenAt;
 
+    private TimeSpan _receivedAt;
+
     /// <summary>The requests that have ended since the last <see cref="Send"/> without all of their answers.</summary>
     private HashSet<int>? _abandoned;
 
@@ -46,6 +48,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
 
     protected override void OnReceive(object message)
     {
+        _receivedAt = Now;
         switch (message)
         {
             case NodeAsk.Answers answers:
@@ -266,6 +269,8 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         public TimeSpan Until { get; }
 
         public TimeSpan Now => _batch.Now;
+
+        public TimeSpan ReceivedAt => _batch._receivedAt;
 
         protected override IActorRef Owner => _batch._self;
 

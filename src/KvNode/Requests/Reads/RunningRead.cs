@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using KvMessages.Sampling;
 using KvNode.Peers;
 
 namespace KvNode.Requests;
@@ -44,6 +45,10 @@ internal sealed class RunningRead : RunningRequest, IReadHost
 
     protected override string SpanName => "kv.read";
 
+    protected override Awaiting Awaits => Awaiting.Replicas;
+
+    protected override IReadOnlyList<IReplicaNode> Replicas => _replicas;
+
     private PlainRead Read => field ??= new PlainRead(this, Coordinator.Until);
 
     public TimeSpan Percentile95Of(int replica) => PeerAt(replica)?.ReadPercentile95 ?? TimeSpan.Zero;
@@ -64,8 +69,11 @@ internal sealed class RunningRead : RunningRequest, IReadHost
 
     public void ScheduleDeadline() => Coordinator.Schedule(Coordinator.Until, Deadline.Passed);
 
-    public void Ask(int round, int replica, ReplicaRequest request) =>
+    public void Ask(int round, int replica, ReplicaRequest request)
+    {
+        Unanswered = Unanswered.With(replica);
         Coordinator.Asks.Ask(PeerAt(replica), _ring, request, round, replica, Span);
+    }
 
     public void Answer(ClientReply reply)
     {

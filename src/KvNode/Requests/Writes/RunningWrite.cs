@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using KvMessages.Sampling;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Breaker;
@@ -60,6 +61,10 @@ internal sealed class RunningWrite : RunningRequest, IWriteHost
 
     protected override string SpanName => "kv.write";
 
+    protected override Awaiting Awaits => Write.Stage == WriteStage.AwaitingTime ? Awaiting.Other : Awaiting.Replicas;
+
+    protected override IReadOnlyList<IReplicaNode> Replicas => _replicas.Unbounded;
+
     private PlainWrite Write => field ??= new PlainWrite(this, Replication.WriteClock);
 
     public override void End()
@@ -90,13 +95,20 @@ internal sealed class RunningWrite : RunningRequest, IWriteHost
         return Coordinator.Until;
     }
 
-    public void Probe(TimeSpan until) => Coordinator.Asks.Spawn(VersionProbe.Props(this, until));
+    public void Probe(TimeSpan until)
+    {
+        Unanswered = ReplicaSet.First(_replicas.Count);
+        Coordinator.Asks.Spawn(VersionProbe.Props(this, until));
+    }
 
     public void SetAlarm(TimeSpan pause) =>
         (_alarm ??= new Alarm(Replication.Time, Coordinator.Self)).Set(pause, Write.OnAlarm);
 
-    public void Ask(int round, int replica, ReplicaRequest request) =>
+    public void Ask(int round, int replica, ReplicaRequest request)
+    {
+        Unanswered = Unanswered.With(replica);
         Coordinator.Asks.Ask(PeerAt(replica), _ring, request, round, replica, Span);
+    }
 
     /// <summary>For the <see cref="VersionProbe"/>, on its thread. The replicas stay the same while it runs.</summary>
     public void AskAll(ReplicaAsks asks, ReadReplica lookup)

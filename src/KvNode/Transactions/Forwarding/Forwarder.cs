@@ -92,6 +92,8 @@ internal sealed class Forwarder(TransactionContext transactions, TransactionRunn
     {
         if (TargetOf(request) is not { Offer: { } offer } target)
             return false;
+        // The target tells nothing of its waits. But only rivals make a transaction go there.
+        request.Trail.ReportBusyKey(request.Timeout);
         return new Forward(this, target, request, client).TrySend(new ForwardTransaction(request.Operations)
         {
             Origin = ((ulong)(uint)Self.Ordinal << 32) | transactions.Node.Remoting.Run,

@@ -19,6 +19,8 @@ internal sealed class QueuedTransaction(
 
     public bool Writes { get; } = request.Writes;
 
+    public TimeSpan Arrival => arrival;
+
     public TimeSpan Until => arrival + request.Timeout;
 
     /// <summary>

@@ -21,6 +21,7 @@ internal static class NodePalettes
             .. new MemberCommands(moves).Create(), new ZonesCommand(moves).Create(), new PlanCommand(moves).Create(),
             .. new MoveCommands(moves).Create(), new CanStopCommand(moves).Create(),
             new AcceptLossCommand(moves, entries).Create(), new TopCommand(sampling).Create(),
+            new SlowCommand(sampling).Create(),
         ];
         foreach (var command in more)
             kv.Add(command);

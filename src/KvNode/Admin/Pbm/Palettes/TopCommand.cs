@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using KvMessages.Sampling;
 using KvNode.Admin.Top;
 
@@ -12,37 +11,23 @@ internal sealed class TopCommand(RingSampling sampling)
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(4);
 
     private const int UsualSeconds = 5;
-    private const int UsualLimit = 10;
     private const int MaxLimit = 100;
 
     private readonly Option<int?> _seconds =
-        Number("--seconds", "how long to sample", UsualSeconds, LoadSample.MaxSeconds);
+        CountOption.Of("--seconds", "how long to sample", UsualSeconds, LoadSample.MaxSeconds);
 
-    private readonly Option<int?> _limit = Number("--limit", "how many keys and clients to show", UsualLimit, MaxLimit);
+    private readonly Option<int?> _limit =
+        CountOption.Of("--limit", "how many keys and clients to show", TopReport.UsualLimit, MaxLimit);
 
     public Command Create() =>
         new NodeCommand("top", "Samples all nodes' requests, and shows the busiest keys and clients", RunAsync)
             { _seconds, _limit };
 
-    private static Option<int?> Number(string name, string description, int usual, int max) => new(name)
-    {
-        Description = $"{description}, from 1 to {max} [default: {usual}]",
-        HelpName = "number",
-        CustomParser = given =>
-        {
-            var word = given.Tokens[0].Value;
-            if (!int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                || number < 1 || number > max)
-                given.AddError($"{name} must be a number from 1 to {max}, not '{word}'");
-            return number;
-        },
-    };
-
     private async Task<Answer> RunAsync(ParseResult given, CancellationToken end)
     {
         var seconds = given.GetValue(_seconds) ?? UsualSeconds;
         var answers = await sampling.TakeAsync(TimeSpan.FromSeconds(seconds), end);
-        var top = TopReport.Of(seconds, given.GetValue(_limit) ?? UsualLimit, answers);
+        var top = TopReport.Of(seconds, given.GetValue(_limit) ?? TopReport.UsualLimit, answers);
         return top.Sampled.Any()
             ? new Answer(TopTables.Text(top), TopTables.Json(top))
             : throw new CommandFailedException($"no node has taken a sample{TopTables.Missing(top)}");
