@@ -17,6 +17,9 @@ export const counted = (number, noun) => `${count(number)} ${noun}${number === 1
 export const listed = names =>
     names.length > 3 ? `${names.slice(0, 2).join(', ')} and ${names.length - 2} others` : names.join(', ');
 
+/** A key may have a thousand characters. */
+export const shortened = key => key.length > 60 ? `${key.slice(0, 60)}…` : key;
+
 export const rate = perSecond => `${perSecond < 100 ? short.format(perSecond) : count(Math.round(perSecond))}/s`;
 
 export function bytes(number) {

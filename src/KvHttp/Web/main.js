@@ -8,6 +8,7 @@ import { lastVerdict, reasons, verdict, warnings } from './health.js';
 import { hints } from './hints.js';
 import { keepFocusInView } from './keylist.js';
 import { startKeyBrowser } from './keys.js';
+import { startLoad } from './load.js';
 import { byZone } from './members.js';
 import { moves } from './moves.js';
 import { clusterReport, keyReport, reasonOf } from './node.js';
@@ -165,6 +166,7 @@ onSessionEnd(() => {
     refreshAll();
 });
 startKeyBrowser();
+startLoad();
 onRequest(sent => {
     key = sent;
     forbidden.delete('replicas');

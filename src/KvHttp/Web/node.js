@@ -30,10 +30,15 @@ export const callerRights = signal => report('v0/access', signal);
 
 export const clusterReport = signal => report('v0/cluster?brief=1', signal);
 
+/** The nodes sample their requests for two seconds first. */
+export const topReport = signal => report('v0/top', signal, 10_000);
+
+export const slowReport = signal => report('v0/slow', signal, 10_000);
+
 /** Which replicas hold a key, and what. */
 export const keyReport = (key, signal) => report(`v0/replicas?id=${encodeURIComponent(key)}`, signal);
 
-const report = (path, signal) => ask(path, { timeoutMs: 5000, signal }, response => response.json());
+const report = (path, signal, timeoutMs = 5000) => ask(path, { timeoutMs, signal }, response => response.json());
 
 /**
  * Passes a successful or `expected` response to `take`. Throws NoAnswer otherwise, also when `signal` aborts, and for a

@@ -1,7 +1,7 @@
 // Which nodes hold a key, and which version each of them has.
 
 import { h } from './dom.js';
-import { bytes, count, date } from './format.js';
+import { bytes, count, date, shortened } from './format.js';
 
 const states = {
     value: 'has a value',
@@ -22,9 +22,6 @@ export function replicas({ key, partition, replicas: list }) {
             h('span', { class: 'quiet' }, details(replica))))),
     ];
 }
-
-/** A key may have a thousand characters. */
-const shortened = key => key.length > 60 ? `${key.slice(0, 60)}…` : key;
 
 function verdict(list) {
     const answered = list.filter(replica => replica.state !== 'unknown');

@@ -4,7 +4,7 @@ import { hasApiKey } from './access.js';
 import { callerRights } from './node.js';
 import { endSession, onSessionEnd } from './session.js';
 
-const everything = { read: [''], write: [''], monitor: true };
+const everything = { read: [''], write: [''], monitor: true, admin: true };
 const listeners = [];
 const lossNote = document.getElementById('rights-lost');
 
@@ -23,6 +23,8 @@ export const mayRead = key => covers(rights?.read, key);
 export const mayWrite = key => covers(rights?.write, key);
 export const mayWriteSome = () => rights?.write.length > 0;
 export const mayMonitor = () => rights?.monitor === true;
+
+export const isAdmin = () => rights?.admin === true;
 
 /** The readable prefixes that begin with this one, without those that another covers. */
 export const readableWithin = prefix => (rights?.read ?? []).filter((granted, _, all) =>
@@ -44,8 +46,8 @@ export async function refreshRights(signal) {
         listeners.forEach(listener => listener());
 }
 
-const readsAllOf = (before, now) =>
-    before.read.every(prefix => covers(now.read, prefix)) && (now.monitor || !before.monitor);
+const readsAllOf = (before, now) => before.read.every(prefix => covers(now.read, prefix))
+    && (now.monitor || !before.monitor) && (now.admin || !before.admin);
 
 async function askRights(signal) {
     try {
