@@ -7,11 +7,13 @@ namespace KvHttp.Connections;
 
 /// <summary>
 /// Reports the end of the input only after the caller has examined all earlier bytes. Kestrel's body readers treat the
-/// end as a disconnect, even when the whole body arrived with it. It also moves a request to the thread pool if that
-/// is there already when a loop has answered the last one, or a client that pipelines requests could keep the loop.
+/// end as a disconnect, even when the whole body arrived with it. It also keeps a request for the loop's next turn if
+/// it is there already when the last one is answered, or a client that pipelines requests could keep the loop.
 /// </summary>
 internal sealed class LateEndReader(PipeReader inner, ConnectionSlot slot) : PipeReader
 {
+    private NextTurn<ReadResult>? _nextTurn;
+
     /// <summary>True when the caller has examined all bytes of the last read.</summary>
     private bool _wantsMore = true;
 
@@ -34,8 +36,8 @@ internal sealed class LateEndReader(PipeReader inner, ConnectionSlot slot) : Pip
         var read = inner.ReadAsync(cancellationToken);
         if (!read.IsCompletedSuccessfully)
             return WaitAsync(read);
-        var seen = new ValueTask<ReadResult>(Seen(read.Result));
-        return slot.IsBusy || Loop.Current is null ? seen : ResumeElsewhere<ReadResult>.After(seen);
+        var seen = Seen(read.Result);
+        return !slot.IsBusy && Loop.Current is { } loop ? (_nextTurn ??= new()).Yield(loop, seen) : new(seen);
     }
 
     public override void AdvanceTo(SequencePosition consumed)

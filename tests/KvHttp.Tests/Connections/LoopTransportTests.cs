@@ -101,7 +101,7 @@ public sealed class LoopTransportTests : IDisposable
         Assert.Equal(404, (await listener.SendAsync("GET", "/v0/entity?id=none")).Status);
     }
 
-    /// <summary>A request that comes before the server is back at its read counts as pipelined.</summary>
+    /// <summary>A request that comes before the pool is back at its read stays in the pool.</summary>
     private Task ReachLoopAsync(RawClient client, params string[] headers) => Eventually.Holds(
         async () =>
         {

@@ -32,7 +32,7 @@ public sealed class ResponseThreadTests
     }
 
     [Fact]
-    public async Task A_loop_that_writes_a_response_does_not_get_the_pipelined_requests_behind_it()
+    public async Task Another_route_leaves_the_loop_even_if_it_is_pipelined_behind_a_response()
     {
         using var loop = new Loop("test");
         var health = new WatchedHealth();
@@ -50,7 +50,6 @@ public sealed class ResponseThreadTests
 
         for (var i = 0; i < Pairs; i++)
             Assert.Equal((404, 200), ((await client.ReadAsync()).Status, (await client.ReadAsync()).Status));
-        Assert.Equal(2 * Pairs, loop.Position.Steps);
         Assert.Equal(Enumerable.Repeat(true, Pairs), health.WasAskedInPool);
     }
 
