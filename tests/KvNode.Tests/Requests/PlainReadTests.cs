@@ -30,6 +30,22 @@ public sealed class PlainReadTests : ActorTest
         Assert.Equal((isHedged, isHedged), (_host.Asked.Contains(2), _host.Reply is Found));
     }
 
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(2, true)]
+    public void A_read_of_a_large_value_earns_its_hedge_only_if_the_first_replica_stays_silent(int other, bool earns)
+    {
+        var large = new Held(Entry.Put(Stage.Key, Value.Version, new byte[1 << 20]));
+        var read = StartWithSpent(budget: 1);
+        read.OnHedgeDue();
+
+        read.OnAnswer(new ReplicaAnswer(1, 1, large));
+        read.OnAnswer(new ReplicaAnswer(1, other, large));
+
+        Assert.IsType<Found>(_host.Reply);
+        Assert.Equal(earns, _host.Extra.TryHedge());
+    }
+
     [Fact]
     public void A_value_that_expires_while_the_answers_are_under_way_is_found()
     {

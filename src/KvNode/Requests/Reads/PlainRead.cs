@@ -157,7 +157,8 @@ internal sealed class PlainRead(IReadHost host, TimeSpan until)
             reply = NoMemory;
         }
 
-        if (reply is Found found)
+        // While the first replica's disk hangs, every read needs its hedge.
+        if (reply is Found found && _quorum.HasHeard(0))
             host.Extra.Discount(host.Quorum.Ack, found.Entry.Value.Length);
         var hasSucceeded = reply is Found or NotFound;
         host.Answer(hasSucceeded && IsUnresolved ? new Stored(Newest, reply.Acks, reply.From) : reply);
