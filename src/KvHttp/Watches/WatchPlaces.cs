@@ -6,7 +6,7 @@ namespace KvHttp.Watches;
 
 /// <summary>
 /// Shares a limit on watches between clients. At the limit, a client that has over twice as many watches as a newcomer
-/// gives up its oldest. Thread-safe.
+/// gives up its newest, since the watches that it needs were usually opened before those that it leaks. Thread-safe.
 /// </summary>
 /// <param name="what">What is limited, in the plural, and by which setting.</param>
 internal sealed class WatchPlaces(int limit, string what, TimeProvider time, ILogger log) : IOpenWatches
@@ -68,10 +68,10 @@ internal sealed class WatchPlaces(int limit, string what, TimeProvider time, ILo
     {
         if (_open.Largest is { } holder && _shortages.Add(Reached) is { } count)
             HttpLog.AtWatchLimit(log, $"{limit} {what}", count, holder.Client, holder.Count);
-        if (_mayEnd.Largest is not { Items.First.Value: var oldest } || !_open.HasFarMore(oldest.Client, client))
+        if (_mayEnd.Largest is not { Items.Last.Value: var newest } || !_open.HasFarMore(newest.Client, client))
             return false;
-        Return(oldest);
-        oldest.Displace();
+        Return(newest);
+        newest.Displace();
         return true;
     }
 }

@@ -29,7 +29,7 @@ public sealed class WatchShareTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_client_with_far_more_watches_gives_up_its_oldest_until_the_shares_are_close()
+    public async Task A_client_with_far_more_watches_gives_up_its_newest_until_the_shares_are_close()
     {
         await FillAsync(Stream);
         Assert.Equal(new FullLimit(4, "reader", 4), Watches.Full);
@@ -40,7 +40,7 @@ public sealed class WatchShareTests : IAsyncLifetime
         Assert.Contains("limit of 4 open watches (kv.watch.max-open)", refusal.Text);
         Assert.DoesNotContain("reader", refusal.Text);
         Assert.Equal([200, 503], others);
-        Assert.Matches("event: end\ndata: .*503.*has far more of them", await _clients[0].ReadToEndAsync());
+        Assert.Matches("event: end\ndata: .*503.*has far more of them", await _clients[3].ReadToEndAsync());
         Assert.Equal(
             [("reader", 3), ("other", 1)],
             Ranking.Merge([Watches.ByClient()]).Rows.Select(row => (row.Name.Kind, (int)row.Counts.Reads)));
@@ -50,42 +50,42 @@ public sealed class WatchShareTests : IAsyncLifetime
     [Fact]
     public async Task A_long_poll_that_gives_way_gets_503_and_frees_its_watch()
     {
-        await SendAsync("reader", "/v0/watch?id=a/1&seen=none");
-        await Eventually.Holds(() => !_listener.Front.Requests.IsEmpty, "the poll is open");
-        await FillAsync(Stream);
+        await FillAsync(Stream, upTo: 3);
+        var poll = await SendAsync("reader", "/v0/watch?id=a/1&seen=none");
+        await Eventually.Holds(() => _listener.Front.Requests.Any(one => one is WatchKey), "the poll is open");
 
         Assert.Equal(200, await StatusAsync("other", OtherStream));
 
-        Assert.Equal(503, (await _clients[0].ReadAsync()).Status);
+        Assert.Equal(503, (await poll.ReadAsync()).Status);
         await Eventually.Holds(() => _listener.Front.Cancelled.Any(one => one is WatchKey), "the poll is cancelled");
     }
 
     [Fact]
     public async Task A_stream_whose_client_does_not_read_gives_way_too()
     {
+        await FillAsync(Stream, upTo: 3);
         var usual = _listener.Front.Answer;
         WatchEvent[] large = [new WatchPut(ScriptedRange.Entry("a/1", new string('v', 1 << 20)))];
         _listener.Front.Answer = _ => new ScriptedRange(Enumerable.Repeat(large, int.MaxValue));
         await OpenAsync("reader", Stream);
         _listener.Front.Answer = usual;
-        await FillAsync(Stream);
 
         Assert.Equal(200, await StatusAsync("other", OtherStream));
 
         await Eventually.Holds(() => !_listener.Front.Cancelled.IsEmpty, "the stream is cancelled", Eventually.Soon);
-        Assert.Same(_listener.Front.Requests.First(), Assert.Single(_listener.Front.Cancelled));
+        Assert.Same(_listener.Front.Requests.ElementAt(3), Assert.Single(_listener.Front.Cancelled));
     }
 
     [Fact]
-    public async Task A_follower_is_passed_over_although_it_is_the_oldest()
+    public async Task A_follower_is_passed_over_although_it_is_the_newest()
     {
-        await OpenAsync("reader", Stream + "&backup=1");
-        await FillAsync(Stream);
+        await FillAsync(Stream, upTo: 3);
+        await FillAsync(Stream + "&backup=1");
 
         Assert.Equal(200, await StatusAsync("other", OtherStream));
 
         await Eventually.Holds(() => !_listener.Front.Cancelled.IsEmpty, "a stream is cancelled");
-        Assert.Same(_listener.Front.Requests.ElementAt(1), Assert.Single(_listener.Front.Cancelled));
+        Assert.Same(_listener.Front.Requests.ElementAt(2), Assert.Single(_listener.Front.Cancelled));
     }
 
     [Fact]
@@ -108,9 +108,9 @@ public sealed class WatchShareTests : IAsyncLifetime
         Assert.Equal(200, await StatusAsync("reader", Stream));
     }
 
-    private async Task FillAsync(string target)
+    private async Task FillAsync(string target, int upTo = 4)
     {
-        while (_clients.Count < 4)
+        while (_clients.Count < upTo)
             Assert.Equal(200, await StatusAsync("reader", target));
     }
 
