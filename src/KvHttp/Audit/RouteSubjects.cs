@@ -29,9 +29,10 @@ internal static class RouteSubjects
             "/v0/entities" when reads => Read("range") with { Start = Bound("start"), End = Bound("end") },
             ServerEvents.Route when reads => Read("watch") with { Key = Text("id"), Prefix = Text("prefix") },
             "/v0/replicas" when reads => Read("replicas") with { Key = Text("id") },
+            // They show the names of keys under any prefix.
+            "/v0/top" or "/v0/slow" when reads => Read(route["/v0/".Length..]),
             // A view's entries are read by listings.
             "/v0/view" => null,
-            "/v0/top" or "/v0/slow" => null,
             "/v0/access" or "/v0/cluster" or "/v0/ring" or "/health/live" or "/health/ready" or "/metrics" => null,
             _ when route is "/" or "/openapi/v1.json" || route.StartsWith("/web/", StringComparison.Ordinal) => null,
             _ => new($"{request.Method} {route}", IsWrite: !reads),

@@ -21,7 +21,7 @@ public sealed class SlowTablesTests
 
         Assert.Equal(
             [
-                "The latest slow requests of 2 of 3 nodes. Main cause: replicas",
+                "The latest slow requests of 2 of 3 nodes",
                 "Missing: c:1: it is down",
                 "Last commit: b:1 790 ms, a:1 2 ms",
                 "",

@@ -16,9 +16,8 @@ internal static class SlowTables
         var nodes = $"{heard.Count} of {slow.Nodes.Count} nodes";
         if (slow.Requests.Count == 0)
             return $"No slow requests on {nodes}{Missing(slow)}";
-        var cause = slow.Requests.Aggregate(SlowSteps.None, (sum, one) => sum.Plus(one.Steps)).Ranked()[0].Name;
         var commits = heard.OrderByDescending(node => node.CommitMs).Select(node => $"{node.Node} {node.CommitMs} ms");
-        return $"The latest slow requests of {nodes}. Main cause: {cause}{Missing(slow)}\n"
+        return $"The latest slow requests of {nodes}{Missing(slow)}\n"
             + $"Last commit: {string.Join(", ", commits)}\n\n{Table(slow.Requests)}";
     }
 

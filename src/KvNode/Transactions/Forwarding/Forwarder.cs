@@ -92,9 +92,7 @@ internal sealed class Forwarder(TransactionContext transactions, TransactionRunn
     {
         if (TargetOf(request) is not { Offer: { } offer } target)
             return false;
-        // The target tells nothing of its waits. But only rivals make a transaction go there.
-        request.Trail.ReportBusyKey(request.Timeout);
-        return new Forward(this, target, request, client).TrySend(new ForwardTransaction(request.Operations)
+        var isSent = new Forward(this, target, request, client).TrySend(new ForwardTransaction(request.Operations)
         {
             Origin = ((ulong)(uint)Self.Ordinal << 32) | transactions.Node.Remoting.Run,
             Number = Interlocked.Increment(ref _forwards),
@@ -103,6 +101,10 @@ internal sealed class Forwarder(TransactionContext transactions, TransactionRunn
             MaxResultSize = Math.Min(request.MaxResultSize, Room - ForwardTransaction.SizeOf(request.Operations)),
             Ring = _replication.Ring.Version,
         });
+        // The target tells nothing of its waits. But only rivals make a transaction go there.
+        if (isSent)
+            request.Trail.ReportBusyKey(request.Timeout);
+        return isSent;
     }
 
     private ForwardOffer? OfferOf(RingMember member) =>
