@@ -26,7 +26,10 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
     private BlobUsage Usage => new(
         database.Number("rocksdb.live-sst-files-size"), database.Number("rocksdb.live-blob-file-size"),
         database.Number("rocksdb.live-blob-file-garbage-size"), database.Number("rocksdb.num-blob-files"),
-        settings.BlobFileSize, DiskSpace.Of(database.Place).Free) { WantedSlack = settings.BlobSlack };
+        settings.BlobFileSize, DiskSpace.Of(database.Place).Free)
+    {
+        WantedSlack = settings.BlobSlack,
+    };
 
     /// <inheritdoc cref="IEntryTable.ReportOwnReadsTo"/>
     public void ReportReadsTo(Action<Key, Exception> onFailed) => _replaced.OnFailed = onFailed;
