@@ -6,6 +6,7 @@ using KvBench.Following;
 using KvBench.Grid;
 using KvBench.Growth;
 using KvBench.Overload;
+using KvBench.Queues;
 using KvBench.Rates;
 using KvBench.Snapshots;
 using KvBench.Transfers;
@@ -18,8 +19,9 @@ Wire.UseOneThread();
 var root = ComparisonCommand.Create();
 Command[] careful =
 [
-    RateCommand.Create(), OverloadCommand.Create(), TransferCommand.Create(), GrowthCommand.Create(),
-    VolumeCommand.Create(), SnapshotCommand.Create(), FollowCommand.Create(), GridCommand.Create(),
+    RateCommand.Create(), OverloadCommand.Create(), TransferCommand.Create(), QueueCommand.Create(),
+    GrowthCommand.Create(), VolumeCommand.Create(), SnapshotCommand.Create(), FollowCommand.Create(),
+    GridCommand.Create(),
 ];
 foreach (var command in careful.Concat(Subcommands.All))
     root.Add(command);

@@ -6,8 +6,8 @@ internal sealed record Answer(string? Failure, bool IsRefusal = false)
 {
     public static readonly Answer Success = new(Failure: null);
 
-    /// <summary>A condition of <see cref="WriteAccounts"/> is false.</summary>
-    public static readonly Answer Conflict = new("an account has changed");
+    /// <summary>A key no longer has the version that the write names.</summary>
+    public static readonly Answer Conflict = new("a key has changed");
 
     public static readonly Answer NoValue = new("the key has no value");
 
@@ -26,6 +26,15 @@ internal sealed record Answer(string? Failure, bool IsRefusal = false)
 
     /// <summary>What <see cref="ReadAccounts"/> has found, in the order of its keys.</summary>
     public IReadOnlyList<Account> Accounts { get; init; } = [];
+
+    /// <summary>What <see cref="ListEntries"/> has found.</summary>
+    public IReadOnlyList<ListedEntry> Entries { get; init; } = [];
+
+    /// <summary>The key after which the listing goes on; null if it has ended.</summary>
+    public string? Next { get; init; }
+
+    /// <summary>The version that <see cref="PutIfVersion"/> has written.</summary>
+    public long Version { get; init; }
 
     /// <summary>How many attempts before this answer ended in a <see cref="Conflict"/>.</summary>
     public int Conflicts { get; init; }

@@ -30,8 +30,11 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
         {
             Get get => (Service + "Range", RangeOf(get.Key)),
             Put put => (Service + "Put", CallOf(put)),
-            PutIfUnchanged write => (Service + "Txn", IfUnchanged(CallOf(write.Put))),
+            PutIfUnchanged write => (Service + "Txn", IfRevision(write.Put.Key, _revision, StepOf(write.Put))),
             Batch batch => (Service + "Txn", new TxnCall { Steps = { batch.Puts.Select(StepOf) } }),
+            ListEntries list => (Service + "Range", CallOf(list)),
+            PutIfVersion write => (Service + "Txn", IfRevision(write.Put.Key, write.Version, StepOf(write.Put))),
+            DeleteIfVersion delete => (Service + "Txn", IfRevision(delete.Key, delete.Version, StepOf(delete))),
             ReadAccounts read => (Service + "Txn", CallOf(read)),
             WriteAccounts write => (Service + "Txn", CallOf(write)),
             _ => throw new ArgumentOutOfRangeException(nameof(request), request, "etcd has no call for this request"),
@@ -52,6 +55,18 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
     public static RangeCall RangeOf(string key) => new() { Key = ByteString.CopyFromUtf8(key) };
 
     private static Step StepOf(Put put) => new() { Put = CallOf(put) };
+
+    private static Step StepOf(DeleteIfVersion delete) =>
+        new() { Delete = new DeleteCall { Key = ByteString.CopyFromUtf8(delete.Key) } };
+
+    /// <summary>The range ends where the prefix's slash becomes the next character.</summary>
+    private static RangeCall CallOf(ListEntries list) => new()
+    {
+        Key = ByteString.CopyFromUtf8(list.After == "" ? list.Prefix : $"{list.After}\0"),
+        RangeEnd = ByteString.CopyFromUtf8($"{list.Prefix[..^1]}0"),
+        Limit = list.Limit,
+        Serializable = true,
+    };
 
     private static TxnCall CallOf(ReadAccounts read) =>
         new() { Steps = { read.Keys.Select(key => new Step { Range = RangeOf(key) }) } };
@@ -75,10 +90,20 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
         return accounts.Length == read.Keys.Count ? Answer.Success with { Accounts = accounts } : Answer.NoAccount;
     }
 
-    private TxnCall IfUnchanged(PutCall put) => new()
+    private static Answer AnswerOf(RangeReply page)
     {
-        Conditions = { HasRevision(put.Key, _revision) },
-        Steps = { new Step { Put = put } },
+        ListedEntry[] entries =
+        [
+            .. page.Entries.Select(bytes => RangeEntries.ParseFrom(bytes))
+                .Select(entry => new ListedEntry(entry.Key.ToStringUtf8(), entry.ModRevision, entry.Value.Memory)),
+        ];
+        return Answer.Success with { Entries = entries, Next = page.More ? entries[^1].Key : null };
+    }
+
+    private static TxnCall IfRevision(string key, long revision, Step step) => new()
+    {
+        Conditions = { HasRevision(ByteString.CopyFromUtf8(key), revision) },
+        Steps = { step },
     };
 
     private Answer Judge(Request request, ReadOnlySpan<byte> reply)
@@ -92,7 +117,13 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
                 break;
             case ReadAccounts read:
                 return AnswerOf(read, ReadingTxnReplies.ParseFrom(reply));
-            case WriteAccounts when !TxnReplies.ParseFrom(reply).Succeeded:
+            case ListEntries:
+                return AnswerOf(RangeReplies.ParseFrom(reply));
+            case PutIfVersion:
+                return TxnReplies.ParseFrom(reply) is { Succeeded: true } written
+                    ? Answer.Success with { Version = written.Header.Revision }
+                    : Answer.Conflict;
+            case WriteAccounts or DeleteIfVersion when !TxnReplies.ParseFrom(reply).Succeeded:
                 return Answer.Conflict;
             case PutIfUnchanged or Batch:
                 var transaction = TxnReplies.ParseFrom(reply);

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Globalization;
 using System.Net;
 using System.Text;
 using System.Text.Json;
@@ -72,15 +73,19 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
             return null;
         wire.Consume(response.Length);
         _usableUntil = response.ClosesConnection ? 0 : Environment.TickCount64 + IdleMilliseconds;
-        if (request is WriteAccounts && response.Status == 412)
+        if (request is WriteAccounts or PutIfVersion or DeleteIfVersion && response.Status == 412)
             return Answer.Conflict;
         if (request is AddToAccounts && response.Status == 400)
             return Answer.NoAdd;
         var isWrite = request is Put or PutIfUnchanged;
-        if (response.Status != (isWrite ? 201 : 200))
+        if (response.Status != (isWrite || request is PutIfVersion ? 201 : request is DeleteIfVersion ? 202 : 200))
             return FailureOf(request, response);
         if (isWrite)
             _tag = Encoding.ASCII.GetString(response.Tag);
+        if (request is PutIfVersion)
+            return Answer.Success with { Version = long.Parse(response.Tag[1..^1], NumberStyles.HexNumber) };
+        if (request is ListEntries)
+            return AnswerOfListing(response.Body);
         if (request is ReadAccounts read)
             return TransactionJson.AnswerOf(read, response.Body);
         if (request is Verify verify && !response.Body.SequenceEqual(verify.Put.Value.Span))
@@ -93,6 +98,20 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
             ? new Answer("a put of the batch did not get 201")
             : Answer.Success;
     }
+
+    private static Answer AnswerOfListing(ReadOnlySpan<byte> body)
+    {
+        var reader = new Utf8JsonReader(body);
+        using var json = JsonDocument.ParseValue(ref reader);
+        var entries = json.RootElement.GetProperty("entries"u8).EnumerateArray().Select(entry => new ListedEntry(
+            entry.GetProperty("key"u8).GetString()!,
+            long.Parse(entry.GetProperty("version"u8).GetString()!, NumberStyles.HexNumber),
+            entry.GetProperty("value"u8).GetBytesFromBase64()));
+        var next = json.RootElement.TryGetProperty("next"u8, out var key) ? key.GetString() : null;
+        return Answer.Success with { Entries = [.. entries], Next = next };
+    }
+
+    private static string IfMatch(long version) => $"If-Match: \"{version:x16}\"\r\n";
 
     private static Answer FailureOf(Request request, HttpResponse response)
     {
@@ -111,7 +130,11 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
         Verify verify => Encode(new Get(verify.Put.Key)),
         Page page => Encode(
             $"GET /v0/keys?prefix={page.Prefix}&after={page.After}&limit={page.Limit}&values=1{_head}\r\n", []),
+        ListEntries list => Encode(new Page(list.Prefix, list.After, list.Limit)),
         Put put => Encode(put, ""),
+        PutIfVersion write => Encode(write.Put, IfMatch(write.Version)),
+        DeleteIfVersion delete =>
+            Encode($"DELETE /v0/entity?id={delete.Key}{query}{_head}{IfMatch(delete.Version)}\r\n", []),
         PutIfUnchanged write => Encode(write.Put, $"If-Match: {_tag}\r\n"),
         Batch batch => Encode(batch.Puts, ""),
         SharedBatch shared => Encode(shared.Calls, "Accept: application/x-ndjson\r\n"),

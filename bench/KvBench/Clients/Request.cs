@@ -20,6 +20,16 @@ internal sealed record PutIfUnchanged(Put Put) : Request;
 /// <summary>Succeeds only if all its puts do. They have distinct keys.</summary>
 internal sealed record Batch(IReadOnlyList<Put> Puts) : Request;
 
+/// <summary>A page of a listing, whose answer has the entries. It may be out of date.</summary>
+/// <param name="Prefix">Ends with a slash.</param>
+/// <param name="After">Empty = from the start.</param>
+internal sealed record ListEntries(string Prefix, string After, int Limit) : Request;
+
+/// <summary>A write that applies only if the key has this version. Its answer has the new one.</summary>
+internal sealed record PutIfVersion(Put Put, long Version) : Request;
+
+internal sealed record DeleteIfVersion(string Key, long Version) : Request;
+
 /// <summary>One read-only transaction. Succeeds only if all keys have a value.</summary>
 internal sealed record ReadAccounts(IReadOnlyList<string> Keys) : Request;
 

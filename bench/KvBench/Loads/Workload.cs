@@ -22,16 +22,18 @@ internal sealed record Workload(string Title, Func<int, Random, Request> Next)
     public Workload? Alternative { get; init; }
 
     /// <summary>With the same seed, each caller asks the same keys and values in the same order.</summary>
-    public ClosedLoop Over(IEnumerable<IStoreClient> clients, int seed) =>
-        new([.. clients.Select((client, number) => Caller(client, number, new Random(seed * 1_000 + number)))]);
+    /// <param name="ring">The name of the clients' ring, which only a <see cref="Routine"/> needs.</param>
+    public ClosedLoop Over(IEnumerable<IStoreClient> clients, int seed, string ring = "") =>
+        new([.. clients.Select((client, number) => Caller(ring, client, number, new Random(seed * 1_000 + number)))]);
 
-    private Func<ValueTask<Answer>> Caller(IStoreClient client, int number, Random random)
+    private Func<ValueTask<Answer>> Caller(string ring, IStoreClient client, int number, Random random)
     {
         var knowsVersion = false;
         return () => Next(number, random) switch
         {
             PutIfUnchanged write => Conditionally(write),
             Transfer transfer => transfer.Through(client),
+            Routine routine => routine.Run(ring, client),
             var request => client.Ask(request),
         };
 

@@ -70,7 +70,7 @@ internal static class RingLoads
         var clients = ring.Connect(load, way ?? ring.Ways[0]);
         try
         {
-            await use(load.Over(clients, seed));
+            await use(load.Over(clients, seed, ring.Name));
         }
         finally
         {
