@@ -22,7 +22,10 @@ public sealed class QueueRecipeTests(SharedRing ring) : IDisposable
     {
         using var example = Start(ring.Cluster, "-c", Page.All("python"));
 
-        Assert.Equal(Blocks("text")[1], await example.Finish());
+        await example.Finish();
+
+        // On a busy machine an attempt may time out, which the workers log as an error.
+        Assert.Equal(Blocks("text")[1], example.StandardOutput);
     }
 
     [Fact]

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 import recipe
+
 from akka_kv import Add, ConflictError, Kv, OutcomeUnknownError, Put
 
 
@@ -41,7 +42,7 @@ class FaultyKv(Kv):
 
 
 class UntilEmpty:
-    """Stands for a worker's `Event`. A pause only moves the clock."""
+    """Stands for a worker's `Event`. A pause only moves the clock, by two seconds or more to save listings."""
 
     def __init__(self, queue, clock):
         self._queue = queue
@@ -51,7 +52,7 @@ class UntilEmpty:
         return not any(self._queue.kv.keys(self._queue.jobs))
 
     def wait(self, seconds):
-        self._clock.now += seconds
+        self._clock.now += max(seconds, 2)
         assert self._clock.now < 1000, "the queue does not become empty"
 
 

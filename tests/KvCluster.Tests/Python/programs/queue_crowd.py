@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from threading import Event
 
 import recipe
+
 from akka_kv import Add, Kv, OutcomeUnknownError
 
 WORKERS = 8
