@@ -37,7 +37,7 @@ class RecordingKv(Kv):
         deleted.append(key)
 
 
-kv = RecordingKv()
+kv = RecordingKv(timeout=60, attempt_timeout=30)
 queue = recipe.Queue(kv, "crowd")
 
 
