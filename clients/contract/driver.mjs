@@ -1,5 +1,5 @@
 // The driver of the JavaScript client: docs/use/client-contract.md describes its protocol.
-// Usage: node driver.mjs FOLDER, where FOLDER has the built package, and keyv among its node_modules.
+// Usage: node driver.mjs FOLDER, where FOLDER has the built package, and keyv6 among its node_modules.
 
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
@@ -10,7 +10,7 @@ const require = createRequire(resolve(process.argv[2], 'package.json'));
 const load = (name) => import(pathToFileURL(require.resolve(name)).href);
 const { Kv, KvConflictError, KvOutcomeUnknownError, KvRefusedError, KvUnavailableError } = await load('akka-kv');
 const { KeyvAkkaKv } = await load('akka-kv/keyv');
-const { Keyv } = require('keyv');
+const { Keyv } = require('keyv6');
 
 const OUTCOMES = [
   [KvConflictError, 'conflict'],

@@ -34,7 +34,7 @@ public sealed class UserProject : ICollectionFixture<UserProject>, IDisposable
         await File.WriteAllTextAsync(Path.Combine(Folder, "package.json"), "{}");
         await Npm.In(
             Folder, "install", "--prefer-offline", "--ignore-scripts", "--no-audit", $"./akka-kv-js-{Version}.tgz",
-            "keyv@5").MustPass();
+            "keyv", "cache-manager").MustPass();
 
         await File.WriteAllTextAsync(Path.Combine(Folder, "example.mjs"), Page.All("js"));
         foreach (var program in Directory.GetFiles(Repository.PathOf("tests/KvCluster.Tests/JavaScript/programs")))

@@ -26,6 +26,22 @@ test('Keyv 6 takes the store, with its namespace and expiry', async () => {
   expect([await keyv.get('a'), await other.get('a')]).toEqual([undefined, 3]);
 });
 
+test('Keyv 6 learns which keys are deleted, and reports each failed call once', async () => {
+  const errors: unknown[] = [];
+  const keyv = new Keyv6(store(), { namespace: 'six-long' });
+  keyv.on('error', (error) => errors.push(error));
+  const long = 'x'.repeat(2000);
+  const keys = ['a', long, 'b'];
+  expect(await keyv.setMany(keys.map((key) => ({ key, value: 1 })))).toEqual([true, false, true]);
+  expect(await keyv.getMany(keys)).toEqual([1, undefined, 1]);
+  expect(await keyv.get(long)).toBeUndefined();
+  expect(await keyv.has(long)).toBe(false);
+  expect(await keyv.delete(long)).toBe(false);
+  expect(await keyv.deleteMany(['a', 'absent'])).toEqual([true, false]);
+  expect(await keyv.deleteMany(keys)).toEqual([false, false, true]);
+  expect(errors).toEqual(range(6).map((): unknown => expect.any(KvRefusedError)));
+});
+
 test('the ring expires the values itself', async () => {
   const keyv = new Keyv(store(), { namespace: 'expiry' });
   await keyv.set('a', 1, 600_000);
