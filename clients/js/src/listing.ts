@@ -1,17 +1,18 @@
 import { checkText, type WireEntry } from './encoding.js';
 import { KvError, KvOutcomeUnknownError, KvUnavailableError } from './errors.js';
-import type { CallOptions } from './options.js';
+import type { CallOptions, Settings } from './options.js';
 import type { SendOptions } from './transport/call.js';
 import { jsonOf, type Request } from './transport/request.js';
 import type { Ring } from './transport/ring.js';
 
-/** The most that a node allows by default. */
+/** A node's own page size, and the most that it allows, by default. */
+const SMALL_PAGE = 100;
 const LARGEST_PAGE = 1000;
 
 export interface ListOptions extends CallOptions {
   /** Lists only greater keys. */
   after?: string;
-  /** The most entries to fetch in one request, up to 1,000. By default 100 in the first, and then 1,000. */
+  /** The most entries to fetch in one request, up to 1,000. By default 100, and then more if the link is fast. */
   pageSize?: number;
 }
 
@@ -21,8 +22,8 @@ export async function* list(
   { after = '', pageSize, values, signal }: ListOptions & { values: boolean },
 ): AsyncGenerator<WireEntry> {
   const query = { prefix: checkText(prefix, 'prefix'), after: checkText(after), limit: pageSize, values: +values };
-  const laterLimit = pageSize === undefined ? LARGEST_PAGE : undefined;
-  for await (const page of pages<{ entries: WireEntry[] }>(ring, { query, effect: 'read' }, { signal }, laterLimit)) {
+  const grows = pageSize === undefined;
+  for await (const page of pages<{ entries: WireEntry[] }>(ring, { query, effect: 'read' }, { signal }, grows)) {
     yield* page.entries;
   }
 }
@@ -30,14 +31,14 @@ export async function* list(
 /**
  * A page may be empty. Only a missing `next` marks the last one.
  *
- * @param laterLimit The `limit` after the first page, which is small since a node reserves room for all that is asked.
- * It is given up once a page fails, as on a slow link, or at a node with a lower maximum.
+ * @param grows Whether each page sets the `limit` of the next. The first is small, since a node reserves room for all
+ * that is asked. The pages stay small once a larger one has failed, as at a node with a lower maximum.
  */
 export async function* pages<Page>(
   ring: Ring,
   request: Pick<Request<Page>, 'method' | 'query' | 'effect'>,
   options: SendOptions,
-  laterLimit?: number,
+  grows = false,
 ): AsyncGenerator<Page> {
   let { query } = request;
   let preferredNode: string | undefined;
@@ -49,9 +50,10 @@ export async function* pages<Page>(
   };
   const ask = () => ring.send({ ...request, path: '/v0/keys', query, read }, { ...options, preferredNode });
   for (;;) {
+    const askedAt = performance.now();
     const page = await ask().catch((error: unknown) => {
-      if (laterLimit === undefined || query?.limit !== laterLimit || !(error instanceof KvError)) throw error;
-      laterLimit = undefined;
+      if (!grows || query?.limit === undefined || !(error instanceof KvError)) throw error;
+      grows = false;
       query = { ...query, limit: undefined };
       return ask();
     });
@@ -61,9 +63,16 @@ export async function* pages<Page>(
       const type = request.effect === 'read' ? KvUnavailableError : KvOutcomeUnknownError;
       throw new type(message, { code: 'other-ring' });
     }
+    const { next, entries = [] } = page as { next?: string; entries?: unknown[] };
+    const limit = grows ? limitAfter(entries.length, performance.now() - askedAt, ring.settings) : query?.limit;
     yield page as Page;
-    const { next } = page as { next?: string };
     if (next === undefined) return;
-    query = { ...query, after: next, limit: laterLimit ?? query?.limit };
+    query = { ...query, after: next, limit };
   }
+}
+
+/** As many entries as would arrive in a fifth of an attempt, or `undefined` for the node's own page size. */
+function limitAfter(entries: number, took: number, { attemptTimeout, timeout }: Settings): number | undefined {
+  const fitting = Math.floor((entries * Math.min(attemptTimeout, timeout)) / 5 / Math.max(took, 1));
+  return fitting > SMALL_PAGE ? Math.min(fitting, LARGEST_PAGE) : undefined;
 }

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Kv } from '../../src/index.js';
 import { answer, fakeNode, problemOf, type Reply } from '../support/fake-node.js';
+import { range, take } from '../support/helpers.js';
 
 test.each([
   [{}, [2, 2]],
@@ -37,27 +38,42 @@ test('a deletion does not succeed while a node may hold one of its deletes', asy
   expect(node.requests).toHaveLength(2);
 });
 
-test('pages are large after the first, until one of them fails', async () => {
+test('each page has what would arrive in a fifth of an attempt, and no fewer than the first', async () => {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  const page = (count: number, took: number, next?: string): Reply => (response, request) => {
+    now += took;
+    answer(200, JSON.stringify({ entries: range(count).map(() => ({ key: 'k' })), next }))(response, request);
+  };
+  const node = await fakeNode(
+    page(100, 200_000, 'a'), page(100, 40_000, 'b'), page(300, 1, 'c'), page(1000, 240_000, 'd'), page(1, 1),
+  );
+  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
+  expect(await take(kv.keys())).toHaveLength(1501);
+  const limits = node.requests.map(({ url = '' }) => /limit=(\d+)/.exec(url)?.[1]);
+  expect(limits).toEqual([undefined, undefined, '300', '1000', '500']);
+});
+
+test('pages stay small once a large one has failed', async () => {
   const page = (key: string, next?: string) => answer(200, JSON.stringify({ entries: [{ key }], next }));
   const refusal = answer(400, JSON.stringify(problemOf(400, 'bad-parameter')));
   const node = await fakeNode(page('a', 'a'), page('b', 'b'), refusal, page('c', 'c'), page('d'));
-  using kv = new Kv({ urls: node.url });
-  const keys = [];
-  for await (const key of kv.keys('')) keys.push(key);
-  expect(keys).toEqual(['a', 'b', 'c', 'd']);
-  expect(node.requests.map(({ url }) => url?.includes('limit=1000'))).toEqual([false, true, true, false, false]);
+  using kv = new Kv({ urls: node.url, timeout: 86_400_000, attemptTimeout: 86_400_000 });
+  expect(await take(kv.keys())).toEqual(['a', 'b', 'c', 'd']);
+  expect(node.requests.map(({ url }) => url?.includes('limit'))).toEqual([false, true, true, false, false]);
 });
 
 test('a large page that times out is fetched again as a small one', async () => {
   onTestFinished(() => void vi.useRealTimers());
   const node = await fakeNode(
-    answer(200, '{"entries":[],"next":"a"}'),
+    answer(200, '{"entries":[{"key":"a"}],"next":"a"}'),
     () => vi.advanceTimersByTime(60_000),
     answer(200, '{"entries":[{"key":"b"}]}'),
   );
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   using kv = new Kv({ urls: node.url });
-  expect((await kv.keys('').next()).value).toBe('b');
+  expect(await take(kv.keys())).toEqual(['a', 'b']);
   expect(node.requests.map(({ url }) => url?.includes('limit'))).toEqual([false, true, false]);
 });
 

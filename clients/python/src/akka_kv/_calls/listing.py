@@ -6,6 +6,7 @@ from typing import Any, Generic, TypeVar
 from urllib.parse import quote, quote_from_bytes
 
 from .._arguments import check_integer, encode_key
+from .._clock import monotonic
 from .._entry import Entry, decode_entry
 from .._errors import KvError, OutcomeUnknownError, UnavailableError, restate
 from .._operations import Delete
@@ -19,7 +20,8 @@ T = TypeVar("T")
 
 # An unconfirmed delete is repeated here, since the call may delete whatever is written while it runs.
 _MAX_DELETE_ATTEMPTS = 4
-# The most that a node allows by default.
+# A node's own page size, and the most that it allows, by default.
+_SMALL_PAGE = 100
 _LARGEST_PAGE = 1000
 
 
@@ -60,28 +62,36 @@ class Pages(Generic[T]):
         return self._decode(page), page.get("next")
 
 
-class _GrowingPages(Pages[T]):
-    """The first page is small, since a node reserves room for all that is asked.
+class _GrowingPages(Pages[list[T]]):
+    """Each page sets the size of the next. The first is small, since a node reserves room for all that is asked.
 
-    The others are large until one fails, as on a slow link, or at a node with a lower maximum.
+    The pages stay small once a larger one has failed, as at a node with a lower maximum.
     """
 
-    def __init__(self, ring: Ring, query: str, after: str, decode: Callable[[Any], T]) -> None:
+    def __init__(self, ring: Ring, query: str, after: str, decode: Callable[[Any], list[T]]) -> None:
         super().__init__(ring, "GET", query, after, decode)
         self._small = query
-        self._later = f"{query}&limit={_LARGEST_PAGE}"
+        self._grows = True
 
-    async def next(self) -> T:
+    async def next(self) -> list[T]:
+        asked_at = monotonic()
         try:
             page = await super().next()
         except KvError:
             if self._query == self._small:
                 raise
         else:
-            self._query = self._later
+            if self._grows:
+                self._query = self._query_after(len(page), monotonic() - asked_at)
             return page
-        self._query = self._later = self._small
+        self._query, self._grows = self._small, False
         return await super().next()
+
+    def _query_after(self, count: int, took: float) -> str:
+        """Asks for as many entries as would arrive in a fifth of an attempt, if that is more than the node's own."""
+        settings = self._ring.settings
+        fitting = int(count * min(settings.attempt_timeout, settings.timeout) / 5 / max(took, 0.001))
+        return f"{self._small}&limit={min(fitting, _LARGEST_PAGE)}" if fitting > _SMALL_PAGE else self._small
 
 
 def entries(ring: Ring, prefix: str, after: str, page_size: int | None) -> Pages[list[Entry]]:
