@@ -23,34 +23,33 @@ internal sealed class BatchChunk(
         while (slots.Exists(slot => slot.Result is null))
         {
             var unanswered = slots.Where(slot => slot.Result is null).Take(_limit).ToList();
-            if (await SendAsync(call, unanswered).ConfigureAwait(false) is { } error)
+            if (await SendAsync(call, unanswered).ConfigureAwait(false) is Stop(var error))
                 return error;
         }
 
         return null;
     }
 
-    /// <returns>The error that ends the chunk; null if it can go on.</returns>
-    private async Task<KvException?> SendAsync(Call call, List<BatchSlot> sent)
+    private async Task<Step> SendAsync(Call call, List<BatchSlot> sent)
     {
         var size = (int)Math.Min(sent.Sum(slot => BatchFormat.SizeOf(slot.Operation)), int.MaxValue);
         var outcome = await call.AttemptAsync(node => RequestFor(node, sent), answer => Read(answer, sent), size)
             .ConfigureAwait(false);
         if (outcome is null)
-            return call.Unavailable(_lastFailure);
+            return new Stop(call.Unavailable(_lastFailure));
 
         var (asked, attempt) = outcome.Value;
         if (attempt.Failure is not null)
             failed(new(sent.Count, size, _lastBodySize, call.LastAttemptTook));
         var isTooLarge = attempt.Failure?.Status == HttpStatusCode.RequestEntityTooLarge;
         if (attempt.Failure is { Kind: FailureKind.Refused } refusal && !isTooLarge)
-            return refusal.AsRefusal();
+            return new Stop(refusal.AsRefusal());
 
         if (isTooLarge && sent.Count > 1)
             _limit = (sent.Count + 1) / 2;
         else
             Record(call, asked, sent, attempt);
-        return null;
+        return new GoOn();
     }
 
     /// <summary>Gives the slots their outcomes, and tells the call of progress and of the node's failure.</summary>
@@ -129,4 +128,13 @@ internal sealed class BatchChunk(
 
         return pausing;
     }
+
+    /// <summary>What follows a request.</summary>
+    private closed record Step;
+
+    /// <summary>The slots that still lack a result are sent next.</summary>
+    private sealed record GoOn : Step;
+
+    /// <summary>The chunk ends, and those slots get the error.</summary>
+    private sealed record Stop(KvException Error) : Step;
 }

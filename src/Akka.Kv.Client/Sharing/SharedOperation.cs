@@ -6,25 +6,25 @@ namespace Akka.Kv.Client.Sharing;
 /// <param name="Quorum">Parameters of the query; empty for the ring's default.</param>
 internal sealed record SharedOperation(SharingQueue Queue, KvOperation Operation, string Quorum) : ICarrier
 {
-    public async Task<Attempt<T>?> SendAsync<T>(
+    public async Task<SendOutcome<T>> SendAsync<T>(
         Node node, Request request, Func<Answer, T> read, AttemptLimit limit, CancellationToken cancellationToken)
     {
         if (!Queue.HasWholeTime(limit))
-            return null;
+            return new SendOutcome<T>.SendAlone();
         var call = new WaitingCall<T>(this, node, limit, Queue.Ring.Clock.Now, read);
         using (var permit = Queue.TakePermitOrWait(call))
         {
             if (permit is not null)
             {
-                return await Queue.Ring.Sender.SendAsync(node, request, read, limit, cancellationToken)
-                    .ConfigureAwait(false);
+                var alone = Queue.Ring.Sender.SendAsync(node, request, read, limit, cancellationToken);
+                return new SendOutcome<T>.Ended(await alone.ConfigureAwait(false));
             }
         }
 
         using var link = cancellationToken.UnsafeRegister(static call => ((WaitingCall)call!).Cancel(), call);
-        var attempt = await call.Ended.ConfigureAwait(false);
-        if (attempt is null)
+        var outcome = await call.Outcome.ConfigureAwait(false);
+        if (outcome is SendOutcome<T>.SendAlone)
             cancellationToken.ThrowIfCancellationRequested();
-        return attempt;
+        return outcome;
     }
 }

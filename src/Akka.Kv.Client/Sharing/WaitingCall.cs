@@ -45,18 +45,21 @@ internal sealed class WaitingCall<T>(
     : WaitingCall(shared, node, limit, joinedAt)
 {
     /// <summary>No caller's code runs on the thread that reads the results of the others.</summary>
-    private readonly TaskCompletionSource<Attempt<T>?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<SendOutcome<T>> _outcome =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Null if it was cancelled, or must be sent alone.</summary>
-    public Task<Attempt<T>?> Ended => _ended.Task;
+    /// <summary>That of a cancelled call is <see cref="SendOutcome{T}.SendAlone"/>.</summary>
+    public Task<SendOutcome<T>> Outcome => _outcome.Task;
 
-    public override bool HasEnded => Ended.IsCompleted;
+    public override bool HasEnded => Outcome.IsCompleted;
 
-    public override void Complete(Answer answer) => _ended.TrySetResult(new(read(answer), null));
+    public override void Complete(Answer answer) => End(new(read(answer), null));
 
-    public override void Fail(Failure failure) => _ended.TrySetResult(new(default!, failure));
+    public override void Fail(Failure failure) => End(new(default!, failure));
 
-    public override void Fail(Exception error) => _ended.TrySetException(error);
+    public override void Fail(Exception error) => _outcome.TrySetException(error);
 
-    public override void SendAlone() => _ended.TrySetResult(null);
+    public override void SendAlone() => _outcome.TrySetResult(new SendOutcome<T>.SendAlone());
+
+    private void End(Attempt<T> attempt) => _outcome.TrySetResult(new SendOutcome<T>.Ended(attempt));
 }

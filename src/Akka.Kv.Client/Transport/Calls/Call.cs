@@ -105,15 +105,16 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             if (inLane is null)
                 return null;
             var sentAt = ring.Clock.Now;
-            Attempt<T>? sent = null;
-            while (sent is null && IsStillBest(node))
-                sent = await SendAsync(node, requestFor(node), read, onLink).ConfigureAwait(false);
-            if (sent is not { } attempt)
-                continue;
-            Count++;
-            if (attempt.Failure is null)
-                uploads?.Delivered(onLink, sentAt);
-            return (node, attempt);
+            while (IsStillBest(node))
+            {
+                var outcome = await SendAsync(node, requestFor(node), read, onLink).ConfigureAwait(false);
+                if (outcome is not SendOutcome<T>.Ended(var attempt))
+                    continue;
+                Count++;
+                if (attempt.Failure is null)
+                    uploads?.Delivered(onLink, sentAt);
+                return (node, attempt);
+            }
         }
 
         return null;
@@ -216,8 +217,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <param name="upload">What the attempt holds of the node's upload window.</param>
-    /// <returns>Null if the request's carrier has handed the attempt back, to be sent alone.</returns>
-    private async Task<Attempt<T>?> SendAsync<T>(Node node, Request request, Func<Answer, T> read, Places upload)
+    private async Task<SendOutcome<T>> SendAsync<T>(Node node, Request request, Func<Answer, T> read, Places upload)
     {
         var carrier = _hasSent ? null : request.Carrier;
         _hasSent = true;
@@ -233,11 +233,12 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         };
         try
         {
-            var sent = carrier is null
-                ? await ring.Sender.SendAsync(node, request, read, limit, cancellationToken).ConfigureAwait(false)
+            var outcome = carrier is null
+                ? new SendOutcome<T>.Ended(
+                    await ring.Sender.SendAsync(node, request, read, limit, cancellationToken).ConfigureAwait(false))
                 : await carrier.SendAsync(node, request, read, limit, cancellationToken).ConfigureAwait(false);
-            if (sent is not { } attempt)
-                return null;
+            if (outcome is not SendOutcome<T>.Ended(var attempt))
+                return outcome;
             LastAttemptTook = ring.Clock.Now - sentAt - request.Wait;
             _end.ExcludeOvertime(LastAttemptTook, share, granted: time);
             if (WaitsForLink)
@@ -245,7 +246,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             if (upload.Size > 0 && attempt.Failure is null)
                 place.Confirmed(ring.Clock.Now);
             Report(node, request, attempt.Failure, sentAt, upload.Size);
-            return attempt;
+            return outcome;
         }
         catch (OperationCanceledException) when (!IsLongPoll && node.ServedAt <= sentAt)
         {

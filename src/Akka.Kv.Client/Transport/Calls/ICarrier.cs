@@ -6,7 +6,6 @@ namespace Akka.Kv.Client.Transport.Calls;
 internal interface ICarrier
 {
     /// <summary>Has the parameters and exceptions of <see cref="HttpSender.SendAsync"/>.</summary>
-    /// <returns>Null if nothing was applied, and the attempt must be sent as an ordinary request.</returns>
-    Task<Attempt<T>?> SendAsync<T>(
+    Task<SendOutcome<T>> SendAsync<T>(
         Node node, Request request, Func<Answer, T> read, AttemptLimit limit, CancellationToken cancellationToken);
 }
