@@ -18,15 +18,23 @@ public static class KvLeaseExtensions
     }
 
     /// <summary>Waits until the lease is free, and acquires it. Each waiter gets its turn, in no fixed order.</summary>
-    /// <remarks>Once the ring has answered, the wait survives its outages.</remarks>
+    /// <remarks>
+    /// Of a client's waiters for one key, only the first asks the ring. Once the ring has answered one of them, their
+    /// waits survive its outages.
+    /// </remarks>
     /// <exception cref="KvException">The ring was unreachable from the start, or refuses the key.</exception>
     public static async Task<KvLease> AcquireLeaseAsync(
         this KvClient client, string key, KvLeaseOptions? options = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(client);
         var contender = new Contender(client.Ring, key, options, waits: true);
+        using var place = client.Ring.LeaseQueues.Join(key);
         await using var withdrawal = contender.ConfigureAwait(false);
-        var lease = await contender.TryAsync(cancellationToken).ConfigureAwait(false);
+        await place.WaitAsync(cancellationToken).ConfigureAwait(false);
+        // The waiter before this one has usually just taken the key, so a try would only delay its release.
+        var lease = place.HasReachedRing
+            ? null
+            : await TryFirstAsync(contender, place, cancellationToken).ConfigureAwait(false);
         for (var failures = 1; lease is null;)
         {
             try
@@ -44,6 +52,23 @@ public static class KvLeaseExtensions
         }
 
         return lease;
+    }
+
+    /// <summary>It fails as any call does, so that a wrong URL is noticed.</summary>
+    private static async Task<KvLease?> TryFirstAsync(
+        Contender contender, KeyQueues.Place place, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var lease = await contender.TryAsync(cancellationToken).ConfigureAwait(false);
+            place.HasReachedRing = true;
+            return lease;
+        }
+        catch (KvUnavailableException e)
+        {
+            place.FailOthers(e);
+            throw;
+        }
     }
 
     private static async Task<KvLease?> TryOnceAsync(Contender contender, CancellationToken cancellationToken)

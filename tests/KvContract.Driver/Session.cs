@@ -79,11 +79,14 @@ internal sealed class Session(Request opening, Action<object> print) : IAsyncDis
 
     private async Task<string?> LockAsync(Request request)
     {
-        _lease = request.Wait
+        var lease = request.Wait
             ? await _kv.AcquireLeaseAsync(request.Key, request.ToLeaseOptions())
             : await _kv.TryAcquireLeaseAsync(request.Key, request.ToLeaseOptions());
-        _lease?.Lost.Register(() => Report("lost"));
-        return _lease?.FencingToken.ToString(CultureInfo.InvariantCulture);
+        if (lease is null)
+            return null;
+        _lease = lease;
+        lease.Lost.Register(() => Report("lost"));
+        return lease.FencingToken.ToString(CultureInfo.InvariantCulture);
     }
 
     private Answer Watch(string prefix)

@@ -1,9 +1,13 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import * as entity from './entity.js';
 import type { Entry, Value } from './entry.js';
 import { KvConflictError, KvUnavailableError } from './errors.js';
 import type { Expiry } from './operations.js';
 import type { CallOptions } from './options.js';
+import { AbortScope } from './transport/abort-scope.js';
 import { afterConflicts } from './transport/backoff.js';
+import type { Place } from './transport/key-queues.js';
+import type { Request } from './transport/request.js';
 import type { Ring } from './transport/ring.js';
 
 /** The new value, `null` to delete the key, or `undefined` to leave it as it is. */
@@ -11,33 +15,88 @@ export type Change = Value | null | undefined;
 
 export type Updater = (current: Entry | undefined) => Change | Promise<Change>;
 
-export async function update(
-  ring: Ring,
-  key: string,
-  updater: Updater,
-  { ttl, signal }: Expiry & CallOptions,
-): Promise<Entry | undefined> {
-  const deadline = ring.newDeadline();
-  for (let attempts = 1; ; attempts++) {
-    const current = await ring.send(entity.get(key), { signal });
-    const value = await updater(current);
+const CONFLICT = Symbol('conflict');
+
+/** Set within the updater of an update that has a turn. Another update that waited there could wait for itself. */
+const inTurn = new AsyncLocalStorage<true>();
+
+/** Reads, changes, and writes if nobody else has. After a conflict, a client's updates of the key take turns. */
+export class Update {
+  readonly #ring: Ring;
+  readonly #key: string;
+  readonly #updater: Updater;
+  readonly #options: Expiry & CallOptions;
+  #attempts = 0;
+  #place?: Place;
+
+  constructor(ring: Ring, key: string, updater: Updater, { ttl, signal }: Expiry & CallOptions) {
+    this.#ring = ring;
+    this.#key = key;
+    this.#updater = updater;
+    this.#options = { ttl, signal };
+  }
+
+  async run(): Promise<Entry | undefined> {
+    if (inTurn.getStore()) return this.#repeat();
+    // A newcomer that went ahead of a queue could starve it.
+    if (!this.#ring.updateQueues.has(this.#key)) {
+      const result = await this.#attempt();
+      if (result !== CONFLICT) return result;
+    }
+    using place = this.#ring.updateQueues.join(this.#key);
+    await place.wait(this.#options.signal, this.#ring.closed);
+    this.#place = place;
+    return await this.#repeat();
+  }
+
+  async #repeat(): Promise<Entry | undefined> {
+    const deadline = this.#ring.newDeadline();
+    for (;;) {
+      const result = await this.#attempt();
+      if (result !== CONFLICT) return result;
+      // Only checked between attempts: a write that the deadline cut short would have no outcome.
+      if (performance.now() >= deadline) break;
+      await this.#ring.pause(afterConflicts(this.#attempts), this.#options.signal);
+    }
+    const message = `Other writers changed the key in all ${this.#attempts} attempts. Nothing was written.`;
+    return this.#fail(new KvUnavailableError(message));
+  }
+
+  async #attempt(): Promise<Entry | undefined | typeof CONFLICT> {
+    this.#attempts++;
+    const current = await this.#send(entity.get(this.#key));
+    const value = await this.#change(current);
     if (value === undefined) return current;
 
+    const { ttl } = this.#options;
     const unchanged = current ? { ifVersion: current.version } : { ifExists: false };
+    const options = { ...unchanged, ttl, keepExpiry: !ttl };
     try {
-      if (value !== null) {
-        return await ring.send(entity.put(key, value, { ...unchanged, ttl, keepExpiry: !ttl }), { signal });
-      }
-      if (current) await ring.send(entity.remove(key, unchanged), { signal });
+      if (value !== null) return await this.#send(entity.put(this.#key, value, options));
+      if (current) await this.#send(entity.remove(this.#key, unchanged));
       return undefined;
     } catch (error) {
-      if (!(error instanceof KvConflictError)) throw error;
+      if (error instanceof KvConflictError) return CONFLICT;
+      throw error;
     }
+  }
 
-    // Only checked between attempts: a write that the deadline cut short would have no outcome.
-    if (performance.now() >= deadline) {
-      throw new KvUnavailableError(`Other writers changed the key in all ${attempts} attempts. Nothing was written.`);
-    }
-    await ring.pause(afterConflicts(attempts), signal);
+  /** An updater that outlasts the timeout loses its turn, since it may be waiting for a later one. */
+  async #change(current: Entry | undefined): Promise<Change> {
+    const [place, updater] = [this.#place, this.#updater];
+    if (!place) return updater(current);
+    using expiry = new AbortScope().abortAfter(this.#ring.settings.timeout);
+    expiry.onAbort(() => place[Symbol.dispose]());
+    return await inTurn.run(true, updater, current);
+  }
+
+  #send<T>(request: Request<T>): Promise<T> {
+    return this.#ring.send(request, { signal: this.#options.signal }).catch((error: unknown) => this.#fail(error));
+  }
+
+  /** Not for what the updater throws, which says nothing of the other updates. */
+  #fail(error: unknown): never {
+    this.#place?.failOthers(error);
+    throw error;
   }
 }

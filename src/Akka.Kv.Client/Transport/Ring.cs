@@ -78,7 +78,9 @@ internal sealed class Ring : IDisposable
 
     public HttpSender Sender { get; }
 
-    public UpdateQueues Updates { get; } = new();
+    public KeyQueues UpdateQueues { get; } = new("update of the key");
+
+    public KeyQueues LeaseQueues { get; } = new("wait for the lease");
 
     /// <summary>Null if a refused call ends at its timeout, as any other does.</summary>
     public BusyWait? BusyWait { get; set; }

@@ -35,7 +35,7 @@ public sealed class LeaseTurnTests(SharedRing ring)
         await Eventually.Holds(() => tokens.Count > 2, "the workers take turns");
 
         var waiting = Task.WhenAll(Enumerable.Range(0, 2)
-            .Select(async _ => await Hold(await (roundTrip > 0 ? distant : _kv).AcquireLeaseAsync(_key, Hour))));
+            .Select(async _ => await Hold(await distant.AcquireLeaseAsync(_key, Hour))));
         try
         {
             await waiting.WaitAsync(Clients.Patience);

@@ -98,7 +98,7 @@ internal static class LockRules
         Assert.True(await scene.Store.GetAsync(scene.Prefix) is null, "the release has left the key");
     }
 
-    private static object Lock(Scene scene, bool wait) => new { op = "lock", key = scene.Prefix, wait };
+    public static object Lock(Scene scene, bool wait) => new { op = "lock", key = scene.Prefix, wait };
 
     private static ulong TokenOf(string? value)
     {

@@ -53,17 +53,18 @@ internal sealed record Expectation(string[] Outcomes, int Applied = 0);
 /// <param name="Exempt">The names of the drivers whose clients do not promise it.</param>
 /// <param name="IsLong">It waits for half a minute at little cost, and so runs beside all other rows.</param>
 /// <param name="HasCompany">Calls on other keys begin just before each of its own.</param>
+/// <param name="WritesEach">The most writes that a call of the burst may send, on average.</param>
 internal sealed record Rule(
     string Why, JsonObject? Client = null, JsonObject? Lock = null, Burst? Burst = null, int FastMs = 0,
     int DownMs = 0, int FrozenMs = 0, int GapMs = 0, int Tries = 0, string[]? Exempt = null, bool IsLong = false,
-    bool HasCompany = false);
+    bool HasCompany = false, int WritesEach = 0);
 
 /// <summary>Calls that begin at once, and the link that they meet.</summary>
 /// <param name="Bytes">Of each value.</param>
 /// <param name="AnswerMs">How late each answer comes.</param>
 /// <param name="InFlight">How many calls the proxy must see at once, or sees when the link slows.</param>
 internal sealed record Burst(
-    int Calls, int Bytes, int BytesPerSecond = 0, int Urls = 1, int AnswerMs = 0, int InFlight = 0)
+    int Calls, int Bytes = 0, int BytesPerSecond = 0, int Urls = 1, int AnswerMs = 0, int InFlight = 0)
 {
     public string Value => new('v', Bytes);
 }

@@ -5,6 +5,7 @@ import { Entry } from '../entry.js';
 import { KvUnavailableError } from '../errors.js';
 import { logFailure } from '../log.js';
 import { afterFailures, afterRefusals } from '../transport/backoff.js';
+import type { Place } from '../transport/key-queues.js';
 import { isEarlyExpiry } from '../transport/retry-rule.js';
 import type { Ring } from '../transport/ring.js';
 import { Lock } from './lock.js';
@@ -23,6 +24,7 @@ export class Contender implements AsyncDisposable {
   readonly #record: LockRecord;
   readonly #position: QueuePosition;
   readonly #signal?: AbortSignal;
+  #place?: Place;
   #lock?: Lock;
   /** The key has no value, but its last holder may still be at work. No event tells of the end of that. */
   #hasMetEarlyExpiry = false;
@@ -49,19 +51,16 @@ export class Contender implements AsyncDisposable {
     return this.#lock;
   }
 
-  /** The first try fails as any call does, so that a wrong URL is noticed. */
+  /** Contends only after the client's earlier waiters for the key. */
   async acquire(): Promise<Lock> {
-    let lock = await this.tryAcquire();
+    const place = (this.#place = this.#ring.lockQueues.join(this.#record.key));
+    await place.wait(this.#signal, this.#ring.closed);
+    // The waiter before this one has usually just taken the key, so a try would only delay its release.
+    let lock = await (place.line.hasReachedRing ? this.#tryWhenClaimable() : this.#tryFirst(place));
     while (!lock) {
       // The key stays free until the next in line takes it, and for good if that one is dead.
       await this.#ring.pause(this.#hasMetEarlyExpiry ? afterRefusals(1) : afterFailures(1), this.#signal);
-      try {
-        await this.#untilClaimable();
-        lock = await this.tryAcquire();
-      } catch (error) {
-        if (!(error instanceof KvUnavailableError)) throw error;
-        logFailure(error);
-      }
+      lock = await this.#tryWhenClaimable();
     }
     return lock;
   }
@@ -69,6 +68,30 @@ export class Contender implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#position.leave(WITHDRAWAL_TIMEOUT).catch(logFailure);
     if (!this.#lock) await this.#record.remove(WITHDRAWAL_TIMEOUT).catch(logFailure);
+    this.#place?.[Symbol.dispose]();
+  }
+
+  /** It fails as any call does, so that a wrong URL is noticed. */
+  async #tryFirst(place: Place): Promise<Lock | undefined> {
+    try {
+      const lock = await this.tryAcquire();
+      place.line.hasReachedRing = true;
+      return lock;
+    } catch (error) {
+      place.failOthers(error);
+      throw error;
+    }
+  }
+
+  async #tryWhenClaimable(): Promise<Lock | undefined> {
+    try {
+      await this.#untilClaimable();
+      return await this.tryAcquire();
+    } catch (error) {
+      if (!(error instanceof KvUnavailableError)) throw error;
+      logFailure(error);
+      return undefined;
+    }
   }
 
   /** Until the key is free, or has a write of this contender that arrived late. */

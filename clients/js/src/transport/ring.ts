@@ -7,6 +7,7 @@ import { BatchCut } from './batch-cut.js';
 import { Call, type CallContext, type SendOptions } from './call.js';
 import { Endpoint } from './endpoint.js';
 import { PROBE, send } from './http.js';
+import { KeyQueues } from './key-queues.js';
 import { Link } from './link.js';
 import { Node } from './node.js';
 import type { Request } from './request.js';
@@ -21,6 +22,8 @@ const SAMPLE_SIZE = 16;
 /** The nodes of a client. Only calls start probes, so an idle client sends nothing. */
 export class Ring {
   readonly batchCut: BatchCut;
+  readonly updateQueues = new KeyQueues('update of the key');
+  readonly lockQueues = new KeyQueues('wait for the lock');
   readonly #closing = new AbortController();
   readonly #nodes: Node[];
   readonly #identity: RingIdentity;

@@ -8,7 +8,7 @@ from ._calls import entity, listing
 from ._calls.batch import batch
 from ._calls.events import WatchEvent
 from ._calls.transaction import transact
-from ._calls.update import Change, update
+from ._calls.update import Change, Update
 from ._calls.watch import Follower
 from ._client import BaseKv
 from ._entry import Entry
@@ -60,7 +60,11 @@ class Lock(BaseLock):
     """
 
     def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
-        """Returns False if the lock stays taken. Once the first try has reached the ring, it survives any outage."""
+        """Returns False if the lock stays taken.
+
+        Of the client's waiters for one key, only the first asks the ring. Once one of them has reached the ring, their
+        waits survive any outage.
+        """
         acquisition = self._new_acquisition()
         try:
             return run(lambda: self._acquire(acquisition, blocking, timeout))
@@ -147,7 +151,7 @@ class Kv(BaseKv):
         """Changes a value atomically, and returns the key's new state. It keeps the expiry, unless you pass `ttl`.
 
         `function` returns the new value, `DELETE`, or None to change nothing. It is called again whenever another
-        writer comes first.
+        writer comes first. The client's updates of that key then take turns.
         """
         if not callable(function):
             raise wrong_type("function", "callable", function)
@@ -155,7 +159,7 @@ class Kv(BaseKv):
         async def change(current: Entry | None) -> Change:
             return function(current)
 
-        return run(lambda: update(self._ring(), key, change, ttl))
+        return run(Update(self._ring(), key, change, ttl).run)
 
     def add(
         self, key: str, by: int = 1, *, min: int | None = None, max: int | None = None, ttl: Duration | None = None
@@ -177,7 +181,7 @@ class Kv(BaseKv):
     def list(self, prefix: str = "", *, after: str = "", page_size: int | None = None) -> Iterator[Entry]:
         """The entries under a prefix with keys greater than `after`, in the order of the keys' UTF-8 bytes.
 
-        One request fetches at most `page_size` of them, up to 1,000. By default 100 in the first, and then 1,000.
+        One request fetches at most `page_size` of them, up to 1,000. By default 100, and then more on a fast link.
         """
         return _items(listing.entries(self._ring(), prefix, after, page_size))
 

@@ -16,6 +16,7 @@ from support.styles import PATIENCE, PATIENT, eventually
 
 import akka_kv.asyncio
 from akka_kv import Deleted, Disconnected, Kv
+from akka_kv._calls.update import _is_in_turn
 
 from .server import Server
 
@@ -131,6 +132,27 @@ def test_an_interrupted_acquisition_leaves_no_lock(server):
             eventually(lambda: not entries)
 
         interrupt_at_random(lambda: acquire, check)
+
+
+def test_an_interrupted_update_leaves_no_turn_taken(server):
+    def script(exchange):
+        if exchange.body == b"late":
+            exchange.refuse(412, "precondition-failed")
+        else:
+            exchange.answer(200 if exchange.command == "GET" else 201)
+
+    server.script = script
+    with Kv(server.url, **PATIENT) as kv:
+
+        def make_call():
+            values = ["new", "late"]
+            return lambda: kv.update("k", lambda _: values.pop())
+
+        def check():
+            assert not kv._ring().update_queues.lines
+            assert not _is_in_turn.get()
+
+        interrupt_at_random(make_call, check)
 
 
 def test_a_release_that_has_begun_frees_the_key_even_if_it_is_interrupted(server):

@@ -30,6 +30,9 @@ class ContendedRing:
     def spawn(self, work, stop=None):
         run(work)
 
+    def event_loop(self):
+        return None
+
     async def wait(self, deadline, *signals):
         if not any(signal.is_set for signal in signals):
             self.now = max(self.now, deadline)

@@ -1,16 +1,23 @@
 import enum
-import itertools
 from collections.abc import Awaitable, Callable
-from typing import Final, TypeAlias
+from contextvars import ContextVar
+from typing import Final, TypeAlias, TypeVar
 
-from .._arguments import UNSET, Duration, Unset, Value, encode_ttl
+from .._arguments import UNSET, Duration, Unset, Value, encode_key, encode_ttl
 from .._clock import monotonic
 from .._entry import Entry
 from .._errors import ConflictError, UnavailableError
 from .._transport.call import send
+from .._transport.key_queues import Place
+from .._transport.request import Request
 from .._transport.retry import after_conflicts
 from .._transport.ring import Ring
 from . import entity
+
+T = TypeVar("T")
+
+# True within the function of an update that has a turn. Another update that waited there could wait for itself.
+_is_in_turn = ContextVar("akka_kv_is_in_turn", default=False)
 
 
 class Deletion(enum.Enum):
@@ -23,26 +30,84 @@ DELETE: Final = Deletion.DELETE
 Change: TypeAlias = Value | Deletion | None
 
 
-async def update(
-    ring: Ring, key: str, function: Callable[[Entry | None], Awaitable[Change]], ttl: Duration | Unset | None
-) -> Entry | None:
-    if ttl is not UNSET and ttl is not None:
-        encode_ttl(ttl)
-    deadline = monotonic() + ring.settings.timeout
-    for attempts in itertools.count(1):
-        current = await send(ring, entity.get(key))
-        change = await function(current)
+class _Conflict:
+    """The result of an attempt after which another writer has come first."""
+
+
+class Update:
+    """Reads, changes, and writes if nobody else has. After a conflict, a client's updates of the key take turns."""
+
+    def __init__(
+        self, ring: Ring, key: str, function: Callable[[Entry | None], Awaitable[Change]], ttl: Duration | Unset | None
+    ) -> None:
+        encode_key(key)
+        if ttl is not UNSET and ttl is not None:
+            encode_ttl(ttl)
+        self._ring = ring
+        self._key = key
+        self._function = function
+        self._ttl = ttl
+        self._place = Place(ring.update_queues, key)
+        self._has_turn = False
+        self._attempts = 0
+
+    async def run(self) -> Entry | None:
+        if _is_in_turn.get():
+            return await self._repeat()
+        # A newcomer that went ahead of a queue could starve it.
+        if not self._place.has_queue and not isinstance(result := await self._attempt(), _Conflict):
+            return result
+        try:
+            self._place.join()
+            await self._place.wait((self._ring.closed,))
+            self._has_turn = True
+            entry = await self._repeat()
+            # Not in a `finally`, where the exception of a signal handler would leave the turn taken for ever.
+            self._place.leave()
+            return entry
+        except BaseException:
+            self._place.leave()
+            raise
+
+    async def _repeat(self) -> Entry | None:
+        deadline = monotonic() + self._ring.settings.timeout
+        while isinstance(result := await self._attempt(), _Conflict):
+            # Only checked between attempts: a write that the deadline cut short would have no outcome.
+            if monotonic() >= deadline:
+                message = f"Other writers changed the key in all {self._attempts} attempts. Nothing was written."
+                self._place.fail_others(error := UnavailableError(message))
+                raise error
+            await self._ring.pause(after_conflicts(self._attempts))
+        return result
+
+    async def _attempt(self) -> Entry | _Conflict | None:
+        self._attempts += 1
+        current = await self._send(entity.get(self._key))
+        change = await (self._change_in_turn(current) if self._has_turn else self._function(current))
         if change is None:
             return current
         try:
             if change is not DELETE:
-                return await send(ring, entity.replace(key, change, ttl, current))
+                return await self._send(entity.replace(self._key, change, self._ttl, current))
             if current:
-                await send(ring, entity.delete(key, current.version))
+                await self._send(entity.delete(self._key, current.version))
             return None
         except ConflictError:
-            # Only checked between attempts: a write that the deadline cut short would have no outcome.
-            if monotonic() >= deadline:
-                break
-        await ring.pause(after_conflicts(attempts))
-    raise UnavailableError(f"Other writers changed the key in all {attempts} attempts. Nothing was written.")
+            return _Conflict()
+
+    async def _change_in_turn(self, current: Entry | None) -> Change:
+        try:
+            _is_in_turn.set(True)
+            self._place.begin_callback()
+            return await self._function(current)
+        finally:
+            _is_in_turn.set(False)
+            self._place.end_callback()
+
+    async def _send(self, request: Request[T]) -> T:
+        """Only the ring's errors concern the other updates, and not those of the user's function."""
+        try:
+            return await send(self._ring, request)
+        except UnavailableError as error:
+            self._place.fail_others(error)
+            raise

@@ -5,6 +5,7 @@ from .._clock import monotonic
 from .._entry import Entry
 from .._errors import KvError, UnavailableError, log
 from .._transport.call import Options, send
+from .._transport.key_queues import Place
 from .._transport.retry import after_failures, after_refusals, is_early_expiry
 from .._transport.ring import Ring
 from .._transport.runtime import Signal
@@ -18,7 +19,7 @@ _POLL_WAIT = 5.0
 
 
 class Contender:
-    """The wait for a lock. `has_tried` is set once the first try has found the lock taken."""
+    """The wait for a lock. `has_tried` is set once its first try, or an earlier waiter's, has found the lock taken."""
 
     def __init__(self, ring: Ring, record: Record, owner: str, stop: Signal) -> None:
         self.has_tried = Signal()
@@ -31,22 +32,55 @@ class Contender:
         self._has_met_early_expiry = False
 
     async def acquire(self, waits: bool) -> Grant | None:
-        """The first try fails as any call does, so that a wrong URL is noticed."""
-        grant = await self._try()
-        if not grant and waits:
-            self.has_tried.set()
-        while not grant and waits:
-            # The key stays free until the next in line takes it, and for good if that one is dead.
-            await self._ring.pause(after_refusals(1) if self._has_met_early_expiry else after_failures(1), self._stop)
-            try:
-                await self._until_claimable()
-                grant = await self._try()
-            except UnavailableError as error:
-                log.info("The wait for the lock %r goes on. %s", self._record.key, error)
-        return grant
+        """A waiter contends only after the client's earlier waiters for the key."""
+        if not waits:
+            return await self._try()
+        place = Place(self._ring.lock_queues, self._record.key)
+        try:
+            grant = await self._wait_in(place)
+            # Not in a `finally`, where the exception of a signal handler would leave the turn taken for ever.
+            place.leave()
+            return grant
+        except BaseException:
+            place.leave()
+            raise
 
     async def leave_line(self, timeout: float) -> None:
         await self._try_note(self._position.leave(timeout))
+
+    async def _wait_in(self, place: Place) -> Grant:
+        has_reached_ring = place.join()
+        await place.wait((has_reached_ring, *self._stops))
+        if has_reached_ring.is_set:
+            self.has_tried.set()
+            await place.wait(self._stops)
+            # The waiter before this one has usually just taken the key, so a try would only delay its release.
+            grant = await self._try_when_claimable()
+        else:
+            grant = await self._try_first(place)
+            has_reached_ring.set()
+        while not grant:
+            self.has_tried.set()
+            # The key stays free until the next in line takes it, and for good if that one is dead.
+            await self._ring.pause(after_refusals(1) if self._has_met_early_expiry else after_failures(1), self._stop)
+            grant = await self._try_when_claimable()
+        return grant
+
+    async def _try_first(self, place: Place) -> Grant | None:
+        """It fails as any call does, so that a wrong URL is noticed."""
+        try:
+            return await self._try()
+        except UnavailableError as error:
+            place.fail_others(error)
+            raise
+
+    async def _try_when_claimable(self) -> Grant | None:
+        try:
+            await self._until_claimable()
+            return await self._try()
+        except UnavailableError as error:
+            log.info("The wait for the lock %r goes on. %s", self._record.key, error)
+            return None
 
     async def _try(self) -> Grant | None:
         # A late write of this contender may have the key, which is then of no use to the next in line.

@@ -111,6 +111,9 @@ class TaskRuntime:
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 
+    def event_loop(self) -> object:
+        return asyncio.get_running_loop()
+
     def is_cancellation(self, error: BaseException) -> bool:
         return isinstance(error, asyncio.CancelledError)
 

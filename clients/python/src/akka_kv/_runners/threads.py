@@ -101,6 +101,9 @@ class ThreadRuntime:
     def spawn(self, work: Work, stop: Signal | None = None) -> None:
         _start(_run_in_daemon, work, may_block=stop is None)
 
+    def event_loop(self) -> object:
+        return None
+
     def is_cancellation(self, error: BaseException) -> bool:
         return False
 

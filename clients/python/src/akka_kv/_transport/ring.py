@@ -14,6 +14,7 @@ from .batch_cut import BatchCut
 from .compression import decompress
 from .extension import Extension
 from .identity import RingIdentity
+from .key_queues import KeyQueues
 from .node import Node
 from .request import MALFORMED, Request, error_in, failure_of
 from .retry import chance
@@ -61,6 +62,8 @@ class Ring:
         new_window = partial(UploadWindow, len(settings.urls), settings.attempt_timeout)
         self.nodes = [Node(url, new_window) for url in settings.urls]
         self.batch_cut = BatchCut(settings.attempt_timeout)
+        self.update_queues = KeyQueues("update of the key", self.runtime, settings.timeout)
+        self.lock_queues = KeyQueues("wait for the lock", self.runtime, settings.timeout)
         self.identity = RingIdentity(settings.urls, settings.timeout, settings.follow_new_ring)
         self.check = RingCheck(self.nodes, self.identity, self.runtime, self._probe, settings)
         # The running attempts. A plain set stays whole under threads and signal handlers.

@@ -101,6 +101,9 @@ class Runtime(Protocol):
     def spawn(self, work: Work, stop: Signal | None = None) -> None:
         """Runs work that keeps no process alive. Work with a `stop` is never cancelled: that is set instead."""
 
+    def event_loop(self) -> object:
+        """The event loop of the running call, or None for threads."""
+
     def is_cancellation(self, error: BaseException) -> bool:
         """Whether the error has ended a wait in good order, so that a `Stream` can be read further."""
 

@@ -1,0 +1,66 @@
+import { KvUnavailableError } from '../errors.js';
+import { AbortScope } from './abort-scope.js';
+
+interface Line {
+  readonly places: Set<Place>;
+  /** Whether the ring has answered one of its calls. */
+  hasReachedRing: boolean;
+}
+
+/**
+ * Lets a client's calls for one key take turns, in order of arrival. Racing, n of them need about n² requests. A key
+ * has a queue only while calls are in it. A turn grants nothing: the ring still judges each write.
+ */
+export class KeyQueues {
+  readonly #lines = new Map<string, Line>();
+
+  /** @param call What the calls are, for the error. */
+  constructor(readonly call: string) {}
+
+  has(key: string): boolean {
+    return this.#lines.has(key);
+  }
+
+  join(key: string): Place {
+    const line = this.#lines.get(key) ?? { places: new Set(), hasReachedRing: false };
+    this.#lines.set(key, line);
+    return new Place(line, this.call, () => this.#lines.delete(key));
+  }
+}
+
+/** A call's place in a queue. Disposing of it passes the turn on, and may be repeated. */
+export class Place implements Disposable {
+  /** Resolves when the turn has come, or with the error of an earlier call. */
+  readonly #turn = Promise.withResolvers<KvUnavailableError | undefined>();
+  readonly #call: string;
+  readonly #onEmpty: () => void;
+
+  constructor(readonly line: Line, call: string, onEmpty: () => void) {
+    this.#call = call;
+    this.#onEmpty = onEmpty;
+    if (line.places.add(this).size === 1) this.#turn.resolve(undefined);
+  }
+
+  /** Rejects with the reason of a signal, or after an earlier call's `failOthers`. */
+  async wait(...signals: (AbortSignal | undefined)[]): Promise<void> {
+    using scope = new AbortScope(...signals);
+    const cause = await Promise.race([this.#turn.promise, scope.aborted()]);
+    scope.throwIfParentAborted();
+    if (!cause) return;
+    const { message, status, code, retryAfter } = cause;
+    throw new KvUnavailableError(`An earlier ${this.#call} failed. ${message}`, { status, code, retryAfter, cause });
+  }
+
+  /** Ends the waits behind this call if the ring is unavailable, since their timeouts would add up. */
+  failOthers(error: unknown): void {
+    if (!(error instanceof KvUnavailableError) || !this.line.places.has(this)) return;
+    for (const place of this.line.places) place.#turn.resolve(error);
+  }
+
+  [Symbol.dispose](): void {
+    if (!this.line.places.delete(this)) return;
+    const [first] = this.line.places;
+    if (first) first.#turn.resolve(undefined);
+    else this.#onEmpty();
+  }
+}

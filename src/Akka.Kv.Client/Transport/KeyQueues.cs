@@ -1,0 +1,88 @@
+namespace Akka.Kv.Client.Transport;
+
+/// <summary>
+/// Lets a client's calls for one key take turns, in order of arrival. Racing, n of them need about n² requests. A key
+/// has a queue only while calls are in it. A turn grants nothing: the ring still judges each write.
+/// </summary>
+/// <param name="call">What the calls are, for the error.</param>
+internal sealed class KeyQueues(string call)
+{
+    private readonly Dictionary<string, Line> _lines = new(StringComparer.Ordinal);
+    private readonly string _call = call;
+    private readonly Lock _gate = new();
+
+    public bool Has(string key)
+    {
+        lock (_gate)
+            return _lines.ContainsKey(key);
+    }
+
+    public Place Join(string key) => new(this, key);
+
+    /// <summary>A call's place in a queue. Disposing of it passes the turn on, and may be repeated.</summary>
+    public sealed class Place : IDisposable
+    {
+        /// <summary>Ends with null when the turn has come, or with the error of an earlier call.</summary>
+        private readonly TaskCompletionSource<KvException?> _turn =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        private readonly KeyQueues _queues;
+        private readonly string _key;
+        private readonly Line _line;
+        private readonly LinkedListNode<Place> _node;
+
+        public Place(KeyQueues queues, string key)
+        {
+            _queues = queues;
+            _key = key;
+            lock (queues._gate)
+            {
+                _line = queues._lines[key] = queues._lines.GetValueOrDefault(key) ?? new();
+                _node = _line.Places.AddLast(this);
+                _line.Places.First!.Value._turn.TrySetResult(null);
+            }
+        }
+
+        /// <summary>Whether the ring has answered a call of this queue. Only for the call whose turn it is.</summary>
+        public bool HasReachedRing { get => _line.HasReachedRing; set => _line.HasReachedRing = value; }
+
+        /// <exception cref="KvUnavailableException">An earlier call has used <see cref="FailOthers"/>.</exception>
+        public async Task WaitAsync(CancellationToken cancellationToken)
+        {
+            if (await _turn.Task.WaitAsync(cancellationToken).ConfigureAwait(false) is not { } earlier)
+                return;
+            throw new KvUnavailableException($"An earlier {_queues._call} failed. {earlier.Message}", earlier);
+        }
+
+        /// <summary>Ends the waits behind this call, whose timeouts would otherwise add up.</summary>
+        public void FailOthers(KvUnavailableException error)
+        {
+            lock (_queues._gate)
+            {
+                for (var other = _node.Next; other is not null; other = other.Next)
+                    other.Value._turn.TrySetResult(error);
+            }
+        }
+
+        public void Dispose()
+        {
+            lock (_queues._gate)
+            {
+                if (_node.List is null)
+                    return;
+                _line.Places.Remove(_node);
+                if (_line.Places.First is { } first)
+                    first.Value._turn.TrySetResult(null);
+                else
+                    _queues._lines.Remove(_key);
+            }
+        }
+    }
+
+    private sealed class Line
+    {
+        public LinkedList<Place> Places { get; } = [];
+
+        public bool HasReachedRing { get; set; }
+    }
+}
