@@ -20,6 +20,9 @@ public sealed record ScanPage(Key Start, bool AfterStart, Key? End, long? LiveAt
     /// <summary>Asks for entries <see cref="Entry.WithoutValue"/>.</summary>
     public bool KeysOnly { get; init; }
 
+    /// <summary>Asks for large entries <see cref="Entry.WithoutValue"/>. Any other may come so too, or none.</summary>
+    internal bool OmitsLargeValues { get; init; }
+
     /// <summary>Asks for <see cref="ScannedPage.Sizes"/>.</summary>
     internal bool WantsSizes { get; init; }
 

@@ -59,6 +59,7 @@ internal static class FromProto
         proto.HasLiveAt ? proto.LiveAt : null, Valid.Limit(proto.MaxEntries), Valid.Limit(proto.MaxBytes))
     {
         KeysOnly = proto.KeysOnly,
+        OmitsLargeValues = proto.OmitsLargeValues,
         WantsSizes = proto.WantsSizes,
         ScanFilter = ScanFields.ScanFilterOf(proto),
         Ring = proto.Ring,

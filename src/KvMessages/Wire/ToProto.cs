@@ -101,6 +101,7 @@ internal static class ToProto
             MaxEntries = (uint)scan.MaxEntries,
             MaxBytes = (uint)scan.MaxBytes,
             KeysOnly = scan.KeysOnly,
+            OmitsLargeValues = scan.OmitsLargeValues,
             WantsSizes = scan.WantsSizes,
             Ring = scan.Ring,
         };

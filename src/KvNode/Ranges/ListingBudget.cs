@@ -22,7 +22,8 @@ internal sealed class ListingBudget(int maxKeys, int maxBytes, int maxScans)
         if (IsSpent)
             return false;
         (_keys, _bytes) = (_keys + 1, _bytes + shownBytes);
-        IsSpent = _keys >= maxKeys || _bytes >= maxBytes;
+        // If no second entry of this size fits, the next one would likely be fetched in vain, and then again.
+        IsSpent = _keys >= maxKeys || _bytes + shownBytes > maxBytes;
         return true;
     }
 

@@ -26,7 +26,7 @@ internal sealed class MergeSource
     /// </summary>
     public int Detail { get; private set; } = 1;
 
-    /// <summary>True: the node is asked only for versions, so its entries cannot be shown.</summary>
+    /// <summary>True: the node may omit values, so its empty ones cannot be shown.</summary>
     public bool OmitsValues { get; set; }
 
     public Entry? Head => _at < _rows.Count ? _rows[_at].Entry : null;

@@ -7,6 +7,9 @@ internal sealed class PageDraft(ScanPage page, int maxRows)
     /// <summary>A page also ends once it has skipped this many times its size, omitted values included.</summary>
     public const int SkippedPages = 8;
 
+    /// <summary>From this size on, RocksDB keeps a value in a blob, which a scan can leave unread.</summary>
+    public const int LargeValue = 16 << 10;
+
     /// <summary>A seek counts as so many rows, since it may be a query to a database.</summary>
     private const int RowsPerSeek = 32;
 
@@ -35,6 +38,12 @@ internal sealed class PageDraft(ScanPage page, int maxRows)
     /// <summary>True: any further tombstones can be given to <see cref="Pass"/>.</summary>
     public bool TakesTombstones => IsInRun && _bytes + Key.MaxBytes <= page.MaxBytes;
 
+    /// <summary>
+    /// Beside a node that sends the large values, reading more than two pages of them is mostly in vain: the listing's
+    /// page ends first, and its next one reads them again.
+    /// </summary>
+    private int WeightOfOmitted => page is { OmitsLargeValues: true, KeysOnly: false } ? SkippedPages / 2 : 1;
+
     /// <summary>The last entry ends a run, so a further dead one takes its place.</summary>
     private bool IsInRun => _dead > page.ScanFilter?.DeadKeys;
 
@@ -57,7 +66,8 @@ internal sealed class PageDraft(ScanPage page, int maxRows)
         // An intent may stand for a committed value.
         var isDead = page.ScanFilter is { } filter && !row.IsLiveAt(filter.Now) && row.Intent is null;
         var folder = isDead ? null : page.ScanFilter?.Folders?.FolderOf(row.Key);
-        var entry = page.KeysOnly || isDead || folder is not null ? row.WithoutValue() : row;
+        var omitsValue = page.KeysOnly || (page.OmitsLargeValues && row.Value.Length >= LargeValue);
+        var entry = omitsValue || isDead || folder is not null ? row.WithoutValue() : row;
         var bytes = ScannedPage.SizeOf(entry);
         if (page.LiveAt is { } now && !entry.IsLiveAt(now))
             _skipped += bytes;
@@ -68,7 +78,7 @@ internal sealed class PageDraft(ScanPage page, int maxRows)
         else
             Append(entry, row.Value.Length, isDead, folder);
         _last = row.Key;
-        _skipped += row.Value.Length - entry.Value.Length;
+        _skipped += (long)(row.Value.Length - entry.Value.Length) * (isDead ? 1 : WeightOfOmitted);
         RowsLeft--;
         return true;
     }

@@ -31,7 +31,8 @@ internal sealed class PageOrders(
             position ?? request.Start, AfterStart: position is not null && !merge.IncludesPosition(source), request.End,
             LiveAt: request.IsCluster ? null : now, MaxEntries(source, filter), MaxBytes(source))
         {
-            KeysOnly = KeysOnly || merge.OmitsValues(source),
+            KeysOnly = KeysOnly || SendsOnlyVersions(source),
+            OmitsLargeValues = merge.OmitsValues(source),
             WantsSizes = request.Listing is { KeysOnly: true, WantsSizes: true },
             ScanFilter = filter,
         };
@@ -42,6 +43,12 @@ internal sealed class PageOrders(
         merge.Add(source, page);
         quotas?[source] = quotas[source].After(page.Entries.Count);
     }
+
+    /// <summary>
+    /// An export saves the traffic of all values. Other listings are in a hurry, and get the small ones from every
+    /// node: on a busy prefix, another node often has a newer entry, whose value would cost a further round.
+    /// </summary>
+    private bool SendsOnlyVersions(int source) => merge.OmitsValues(source) && request.WaitsForAll;
 
     /// <summary>Whatever its share of the keys, a node may have some in every folder.</summary>
     private int MaxEntries(int source, ScanFilter? filter)
@@ -54,7 +61,7 @@ internal sealed class PageOrders(
     private int MaxBytes(int source)
     {
         // The node then reads as many values as fill the listing's page.
-        if (merge.OmitsValues(source))
+        if (SendsOnlyVersions(source))
             return Math.Clamp(settings.Listing.PageSize / PageDraft.SkippedPages, 1, settings.ChunkSize);
         // Without values, fewer bytes would save no traffic, and only end the node's scan sooner.
         return quotas is null || KeysOnly ? settings.ChunkSize : quotas[source].Bytes;

@@ -68,7 +68,7 @@ internal sealed class RangeMerge(
     /// <inheritdoc cref="MergeSource.OmitsValues"/>
     public bool OmitsValues(int source) => _sources[source].OmitsValues;
 
-    /// <summary>Each other node sends only versions, until it has an entry to show that this node lacks.</summary>
+    /// <summary>Each other node may omit values, until it has omitted one that this node lacks.</summary>
     public void TakeValuesFrom(int source)
     {
         foreach (var other in _sources)
@@ -102,7 +102,7 @@ internal sealed class RangeMerge(
                 continue;
             }
 
-            if (holder.OmitsValues && folder is null && !isResolved)
+            if (holder.OmitsValues && newest.Value.IsEmpty && folder is null && !isResolved)
             {
                 holder.OmitsValues = false;
                 holder.Rewind(head.Key, includesKey: true);

@@ -4,8 +4,8 @@ using KvNode.Storage.Tables;
 namespace KvNode.Ranges;
 
 /// <summary>
-/// Reads a range page by page, from the rows of the state as they were when the scan began. A scan for keys
-/// alone may also show later writes.
+/// Reads a range page by page, from the rows of the state as they were when the scan began. A scan that
+/// omits values may also show later writes.
 /// </summary>
 internal sealed class SnapshotScan : IDisposable
 {
@@ -80,7 +80,7 @@ internal sealed class SnapshotScan : IDisposable
 
     public void Dispose() => _rows.Dispose();
 
-    private static bool NeedsValues(ScanPage page) => !page.KeysOnly || page.WantsSizes;
+    private static bool NeedsValues(ScanPage page) => !(page.KeysOnly || page.OmitsLargeValues) || page.WantsSizes;
 
     /// <summary>The next entry; null at the end.</summary>
     private Entry? Peek()

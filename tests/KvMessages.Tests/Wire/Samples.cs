@@ -158,6 +158,7 @@ internal static class Samples
         ["ScanPage"] = new ScanPage(Key, AfterStart: false, End: null, LiveAt: null, MaxEntries: 1, MaxBytes: 1),
         ["ScanPage.full"] = new ScanPage(Key, AfterStart: true, Long, 1_700_000_000_000, int.MaxValue, 256 * 1024),
         ["ScanPage.keys"] = new ScanPage(Key, AfterStart: false, null, null, 1, 1) { KeysOnly = true },
+        ["ScanPage.small"] = new ScanPage(Key, AfterStart: false, null, null, 1, 1) { OmitsLargeValues = true },
         ["ScanPage.deadline"] = new ScanPage(Key, AfterStart: false, null, null, MaxEntries: 1, MaxBytes: 1)
         {
             Deadline = TimeSpan.Zero,

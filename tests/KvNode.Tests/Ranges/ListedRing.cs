@@ -21,6 +21,9 @@ internal sealed class ListedRing(params Entry[][] stores)
     /// <summary>The node that is first asked for values; null = the listing has only their sizes.</summary>
     public int? SourceOfValues { get; init; }
 
+    /// <summary>True, as in an export: the other nodes omit small values too.</summary>
+    public bool WaitsForAll { get; init; } = true;
+
     /// <summary>The bytes of the values that each node has sent.</summary>
     public int[] ValueBytes { get; } = new int[stores.Length];
 
@@ -66,6 +69,7 @@ internal sealed class ListedRing(params Entry[][] stores)
         var request = new RangeEntities(RangeSamples.First, null, limit, IsCluster: true, Quorum.Majority(3), time)
         {
             Listing = new ListingPage(AfterStart: false, keysOnly) { Folders = folders, WantsSizes = true },
+            WaitsForAll = WaitsForAll,
         };
         var budget = new ListingBudget(ScanLimit, ListingSettings.Default.PageSize, MaxScans);
         var intents = new ResolvedIntents(keysOnly);
