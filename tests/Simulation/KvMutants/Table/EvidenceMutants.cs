@@ -44,5 +44,40 @@ internal static class EvidenceMutants
             "confirmation-not-recorded",
             "A replica does not count a version as shown that it confirms from its cache",
             new Edit("src/KvNode/Replica/Partitions/ReplicaRules.cs", "state.Show(key, known);", "")),
+        new(
+            "written-on-newest-promise",
+            "A ballot writes on an entry of a minority, unless its request has an attempt",
+            new Edit(
+                "src/KvNode/Ballots/BallotQuorum.cs",
+                "if (_isFirm && _fate == Fate.Dead",
+                "if ((_isFirm || !Attempt.Exists) && _fate == Fate.Dead")),
+        new(
+            "doubt-counts-as-dead",
+            "An attempt is called dead although silent or forgetful replicas may have shown it",
+            new Edit("src/KvNode/Ballots/Attempt.cs", "shownBy + inDoubt < majority", "inDoubt < owners.Count")),
+        new(
+            "leading-counts-as-applied",
+            "An attempt that is the newest entry is acknowledged before a majority has it",
+            new Edit("src/KvNode/Ballots/Attempt.cs", "return Fate.Leading;", "return Fate.Applied;")),
+        new(
+            "refused-by-earlier-read",
+            "A queued write is refused by a read or ballot that began before it arrived",
+            new Edit("src/KvNode/Ballots/Observation.cs", "if (number > Arrivals)", "if (number < 0)")),
+        new(
+            "views-read-joined-late",
+            "A transaction shares a read of the views that began before its intents were written",
+            new Edit(
+                "src/KvNode/Transactions/SharedRead.cs",
+                "reply =>",
+                "reply => { lock (_lock) { sharers.AddRange(_next); _next = []; } Pass(reply); }); "
+                    + "void Pass(ClientReply reply)"),
+            new Edit("src/KvNode/Transactions/SharedRead.cs", "        });", "        }")),
+        new(
+            "wound-not-recorded",
+            "An older transaction removes a younger one's intent without aborting it",
+            new Edit(
+                "src/KvNode/Transactions/Rules/Outcomes.cs",
+                "else if (await TryAbortAsync(",
+                "else if (maxDelay == MaxDelay.None || await TryAbortAsync(")),
     ];
 }

@@ -1,6 +1,7 @@
 using KvMessages.Replica;
 using KvNode.Ring;
 using KvSimulation.Invariants;
+using Version = KvMessages.Version;
 
 namespace KvSimulation.Tests.Checks;
 
@@ -16,6 +17,8 @@ internal sealed class RecordedRing
     public RingLedger Ledger { get; }
 
     public Quorums Quorums { get; } = new(configured: null);
+
+    public Majorities Majorities => new(Ledger, Quorums);
 
     /// <summary>In ticks.</summary>
     public long Now { get; set; } = 1;
@@ -39,6 +42,21 @@ internal sealed class RecordedRing
     {
         foreach (var node in nodes)
             Answer(node, new ReadReplica(entry.Key), new Held(entry));
+    }
+
+    public void Promise(Entry held, Version ballot, params int[] nodes)
+    {
+        foreach (var node in nodes)
+            Answer(node, new PrepareReplica(held.Key, ballot, Version.None), new Promised(held, [], false));
+    }
+
+    public void Lift(Entry entry, params int[] nodes)
+    {
+        foreach (var node in nodes)
+        {
+            Commit(entry, node);
+            Answer(node, new WriteReplica(entry, IsWriteBack: true) { MustHold = true }, new Journaled(entry.Version));
+        }
     }
 
     public void Write(Entry entry, params int[] nodes)

@@ -26,24 +26,10 @@ internal sealed class AttemptChecker(RingLedger ledger, Quorums quorums, Tally r
         reached.Add("replica: ballot judged", Attempts.BallotWrites.Count);
         return
             from write in Attempts.BallotWrites
-            let promises = Attempts.Promises[write.Key].Where(promise => promise.Order < write.Value.Order)
-            where !Quorums.InOneEra(promises, (placement, nodes) => AreEnough(placement, nodes, write.Key.Key))
+            let promises = Attempts.Promises[write.Key].Select(promise => promise.Row.Source)
+            where !Quorums.IsOfBallot(promises.Where(one => one.Order < write.Value.Order), write.Key.Key.Partition)
             select $"the ballot {write.Key.Ballot} writes '{write.Key.Key}' to {write.Value.Node} at "
                 + $"{new TimeSpan(write.Value.At).TotalMilliseconds:F3} ms, but no quorum has promised it";
-    }
-
-    private static bool AreEnough(Placement placement, IReadOnlySet<string> nodes, Key key)
-    {
-        return placement.Copies is { } copies && HasMajority(placement.Owners(key.Partition, copies))
-            && (!placement.IsCatchingUp
-                || HasMajority(placement.FormerOwners(key.Partition, placement.FormerCopies!.Value)));
-
-        bool HasMajority(string[] owners)
-        {
-            var majority = (owners.Length / 2) + 1;
-            var needed = placement.IsCatchingUp ? Quorums.OfLiving(placement, owners, majority) : majority;
-            return owners.Count(nodes.Contains) >= needed;
-        }
     }
 
     private IEnumerable<string> ObjectionsTo(Operation put)

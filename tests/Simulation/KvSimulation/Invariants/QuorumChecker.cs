@@ -19,7 +19,10 @@ internal sealed class QuorumChecker(RingLedger ledger, Quorums quorums, Tally re
         .Where(read => read is { Kind: OperationKind.Get, IsAcknowledged: true, IsQuorum: true } && !IsShown(read))
         .Select(read => $"{read}, but no majority of the key's owners has shown that meanwhile");
 
-    /// <summary>A majority takes the version of an acknowledged write, unless a ballot has traced its fate.</summary>
+    /// <summary>
+    /// A majority takes the version of an acknowledged write. If a ballot has traced its fate, the
+    /// <see cref="VerdictChecker"/> judges it instead.
+    /// </summary>
     /// <param name="operations">Those that end at tick 0 stand for what the disks held at the start.</param>
     public IEnumerable<string> OfWrites(IEnumerable<Operation> operations) => operations
         .Where(write => write is { IsAcknowledged: true, IsQuorum: true, Version: not null, End: > 0 })

@@ -16,6 +16,26 @@ internal sealed class Quorums(IReadOnlyCollection<int>? configured)
     public bool IsQuorum(IEnumerable<Source> answers, int partition, int from) =>
         InOneEra(answers, (placement, nodes) => HasQuorum(placement, nodes, partition, from));
 
+    /// <summary>Whether a majority of the owners has answered, to whomever and in whichever eras.</summary>
+    public bool IsMajorityToAnybody(IReadOnlyCollection<Source> answers, int partition, int from) =>
+        answers.Select(answer => answer.Node).ToHashSet() is var nodes
+        && answers.Select(answer => answer.Placement).OfType<Placement>().Distinct()
+            .Any(placement => HasMajority(placement, nodes, partition, from));
+
+    /// <summary>A ballot needs a majority of the owners, and during a catch-up also of the former owners.</summary>
+    public static bool IsOfBallot(IEnumerable<Source> answers, int partition) => InOneEra(answers, (placement, nodes) =>
+    {
+        return placement.Copies is { } copies && Suffice(placement.Owners(partition, copies))
+            && (!placement.IsCatchingUp || Suffice(placement.FormerOwners(partition, placement.FormerCopies!.Value)));
+
+        bool Suffice(string[] owners)
+        {
+            var majority = (owners.Length / 2) + 1;
+            var needed = placement.IsCatchingUp ? OfLiving(placement, owners, majority) : majority;
+            return owners.Count(nodes.Contains) >= needed;
+        }
+    });
+
     /// <inheritdoc cref="IsQuorum"/>
     public bool HasQuorum(Placement placement, IReadOnlySet<string> nodes, int partition, int from) =>
         HasMajority(placement, nodes, partition, from)

@@ -20,6 +20,8 @@ internal sealed class RingLedger(Func<long> ticks)
 
     public PageLedger Pages { get; } = new();
 
+    public SlotLedger Slots { get; } = new();
+
     public Timelines<Key, Sighting> Committed { get; } = new(sighting => sighting.Source);
 
     /// <summary>What replicas have returned, confirmed, or acknowledged as a write-back.</summary>
@@ -44,6 +46,7 @@ internal sealed class RingLedger(Func<long> ticks)
         var source = Now(node);
         Committed.Add(entry.Key, Sighting.Of(source, entry));
         var commit = HiddenKeys.IsSlot(entry.Key) ? Commit.In(entry) : null;
+        Slots.OnCommitted(source, entry, commit);
         var carrier = new Carrier(entry.Key, entry.Version, commit?.Id);
         foreach (var written in commit?.Entries.Values ?? [entry])
         {

@@ -11,6 +11,8 @@ internal readonly record struct Sighting(Source Source, Version Version)
     /// <summary>Whether a read may answer "not found" for it: it is no value, may expire, or may be deleted.</summary>
     public bool MayBeAbsent { get; private init; }
 
+    public bool IsConfirmation => Version != Version.None && Tag == Version.None;
+
     public static Sighting Of(Source source, Entry? entry) => new(source, entry?.Version ?? Version.None)
     {
         Tag = entry?.Tag ?? Version.None,
