@@ -3,6 +3,7 @@
 import asyncio
 import itertools
 import queue
+import signal
 import threading
 
 import pytest
@@ -11,6 +12,7 @@ from support.styles import PATIENCE, PATIENT, eventually, running_loop
 
 import akka_kv.asyncio
 from akka_kv import Kv, RefusedError, UnavailableError
+from akka_kv._transport.key_queues import Place
 
 
 def be_down(exchange):
@@ -28,6 +30,8 @@ def refuse_late_values(server):
             exchange.answer(200, b"old")
         elif exchange.body == b"late":
             exchange.refuse(412, "precondition-failed")
+        elif exchange.body == b"down":
+            be_down(exchange)
         else:
             written.append(exchange.body.decode())
             exchange.answer(201)
@@ -44,6 +48,12 @@ def after_a_conflict(function):
 def count_of(queues):
     with queues.mutex:
         return sum(len(line.places) for line in queues.lines.values())
+
+
+def let_a_timeout_pass(queues):
+    for line in queues.lines.values():
+        for place in line.places:
+            place._joined_at -= queues.timeout
 
 
 class TakenTurn:
@@ -96,16 +106,72 @@ def test_what_a_function_raises_fails_no_other_update(turn):
     assert second.result(PATIENCE).text() == "second"
 
 
-def test_an_outage_fails_the_waiting_updates_at_once_and_no_later_one(server, turn):
-    calls = [turn.enqueue(lambda _: "never") for _ in range(3)]
-    healthy, server.script = server.script, be_down
-    turn.go_on(lambda _: "first")
+def test_an_outage_fails_only_the_updates_that_have_waited_a_whole_timeout(turn):
+    calls = [turn.enqueue(lambda _: "never") for _ in range(2)]
+    let_a_timeout_pass(turn.queues)
+    recent = turn.enqueue(lambda _: "recent")
+    turn.go_on(lambda _: "down")
     assert isinstance(turn.first.exception(PATIENCE), UnavailableError)
     assert all("An earlier update of the key failed" in str(call.exception(PATIENCE)) for call in calls)
+    recent.result(PATIENCE)
+    assert turn.written == ["recent"]
 
-    server.script = healthy
-    turn.kv.update("a", lambda _: "later")
-    assert turn.written == ["later"]
+
+def test_an_update_that_writes_nothing_does_not_wait(turn):
+    assert turn.kv.update("a", lambda _: None).text() == "old"
+    assert not turn.first.done()
+
+
+def test_an_update_that_loses_goes_to_the_back(turn):
+    second = turn.enqueue(lambda _: "second")
+    turn.go_on(lambda _: "late")
+    second.result(PATIENCE)
+    turn.go_on(lambda _: "first")
+    turn.first.result(PATIENCE)
+    assert turn.written == ["second", "first"]
+
+
+def test_an_update_whose_conflicts_use_up_its_time_fails_no_other(turn, monkeypatch):
+    second = turn.enqueue(lambda _: "second")
+    let_a_timeout_pass(turn.queues)
+    monkeypatch.setattr("akka_kv._calls.update.monotonic", lambda: float("inf"))
+    turn.go_on(lambda _: "late")
+    assert "Other writers changed the key in all 2 attempts" in str(turn.first.exception(PATIENCE))
+    assert second.result(PATIENCE).text() == "second"
+
+
+@pytest.mark.parametrize("has_turn", [True, False])
+def test_an_update_in_a_signal_handler_does_not_wait_for_the_one_that_it_interrupts(server, begin, has_turn):
+    written = refuse_late_values(server)
+    healthy, main = server.script, threading.get_ident()
+
+    def interrupt():
+        signal.pthread_kill(main, signal.SIGUSR1)
+        eventually(lambda: "handler" in written)
+
+    def script(exchange):
+        if has_turn and exchange.body == b"main":
+            interrupt()
+        healthy(exchange)
+
+    def interrupt_the_wait():
+        eventually(lambda: count_of(queues) == 2)
+        interrupt()
+        ahead.leave()
+
+    server.script = script
+    with Kv(server.url, **PATIENT) as kv:
+        queues = kv._ring().update_queues
+        if not has_turn:
+            ahead = Place(queues, "a")
+            ahead.join()
+            begin(interrupt_the_wait)
+        previous = signal.signal(signal.SIGUSR1, lambda *_: kv.update("a", lambda _: "handler"))
+        try:
+            kv.update("a", after_a_conflict(lambda _: "main"))
+        finally:
+            signal.signal(signal.SIGUSR1, previous)
+    assert written == ["handler", "main"]
 
 
 def test_an_update_within_a_function_does_not_wait_for_it(turn):
@@ -147,9 +213,9 @@ def test_cancelled_tasks_pass_their_turns_on_and_a_nested_update_needs_none(serv
         async with akka_kv.asyncio.Kv(server.url, **PATIENT) as kv:
             first = asyncio.create_task(kv.update("a", after_a_conflict(hang)))
             await has_turn.wait()
-            second, third = (asyncio.create_task(kv.update("a", function)) for function in (lambda _: "never", nest))
-            await asyncio.sleep(0)
-            assert count_of(kv._ring().update_queues) == 3
+            second = asyncio.create_task(kv.update("a", lambda _: "never"))
+            third = asyncio.create_task(kv.update("a", after_a_conflict(nest)))
+            await asyncio.to_thread(eventually, lambda: count_of(kv._ring().update_queues) == 3)
             second.cancel()
             first.cancel()
             await asyncio.wait_for(third, PATIENCE)
@@ -203,13 +269,63 @@ def test_green_threads_take_turns(server, library):
     assert written == ["first", "second"]
 
 
-def test_the_waiters_for_a_lock_fail_together_if_the_ring_is_unavailable_from_the_start(server, begin):
+def test_an_outage_from_the_start_fails_only_the_waiters_that_have_waited_a_whole_timeout(server, begin):
     with Kv(server.url, **PATIENT) as kv:
-        calls = [begin(kv.lock("l").acquire, timeout=0.001) for _ in range(4)]
-        eventually(lambda: count_of(kv._ring().lock_queues) == 4)
-        be_down(server.next())
+        queues = kv._ring().lock_queues
+        calls = [begin(kv.lock("l").acquire, timeout=0.001) for _ in range(3)]
+        eventually(lambda: count_of(queues) == 3)
+        let_a_timeout_pass(queues)
+        recent = begin(kv.lock("l", ttl=3600).acquire)
+        eventually(lambda: count_of(queues) == 4)
+        reading = server.next()
+        server.keep_entries()
+        be_down(reading)
         assert all(isinstance(call.exception(PATIENCE), UnavailableError) for call in calls)
-        assert (server.seen, kv._ring().lock_queues.lines) == (["GET"], {})
+        assert recent.result(PATIENCE)
+
+
+def test_a_standing_passes_on_until_a_call_wins_or_the_last_one_leaves(server):
+    with Kv(server.url) as kv:
+        first, second, third, fourth = places = [Place(kv._ring().lock_queues, "l") for _ in range(4)]
+        for place in places:
+            place.join()
+        assert (first.inherit("first"), first.leave()) == ("first", None)
+        assert (second.inherit("second"), second.leave(has_won=True)) == ("first", "first")
+        assert (third.inherit("third"), third.leave()) == ("third", None)
+        assert fourth.leave() == "third"
+
+
+def test_a_waiter_that_gives_up_leaves_its_note_to_the_next_and_the_last_removes_it(server):
+    notes, turns = [], itertools.count()
+
+    def script(exchange):
+        if "next-in-line" in exchange.path and exchange.command == "GET":
+            exchange.refuse(404, "not-found")
+        elif "next-in-line" in exchange.path:
+            notes.append(exchange.body or "removed")
+            exchange.answer(201 if exchange.body else 202)
+        elif exchange.command != "GET":
+            exchange.refuse(412, "precondition-failed")
+        # Only the first waiter is passed over.
+        elif (turn := min(next(turns), 4)) == 4 and "seen=" in exchange.path:
+            exchange.answer(304)
+        else:
+            exchange.answer(200, b"rival %d" % turn)
+
+    async def give_up_after(waiter, count):
+        await asyncio.to_thread(eventually, lambda: len(notes) >= count)
+        waiter.cancel()
+        await asyncio.wait([waiter])
+
+    async def main():
+        async with akka_kv.asyncio.Kv(server.url, **PATIENT) as kv:
+            first, second = (asyncio.create_task(kv.lock("l").acquire()) for _ in range(2))
+            await give_up_after(first, 1)
+            await give_up_after(second, len(notes) + 2)
+
+    server.script = script
+    asyncio.run(main())
+    assert (notes.count("removed"), len(set(notes))) == (1, 2)
 
 
 def test_a_waiter_behind_another_sends_nothing_and_keeps_its_own_timeout(connect, server, begin):

@@ -16,7 +16,7 @@ from . import entity
 
 T = TypeVar("T")
 
-# True within the function of an update that has a turn. Another update that waited there could wait for itself.
+# True while an update is in a queue. One that its function or a signal handler starts would wait there for ever.
 _is_in_turn = ContextVar("akka_kv_is_in_turn", default=False)
 
 
@@ -31,7 +31,7 @@ Change: TypeAlias = Value | Deletion | None
 
 
 class _Conflict:
-    """The result of an attempt after which another writer has come first."""
+    """The result of an attempt after which another writer has come first, or must."""
 
 
 class Update:
@@ -48,60 +48,69 @@ class Update:
         self._function = function
         self._ttl = ttl
         self._place = Place(ring.update_queues, key)
-        self._has_turn = False
         self._attempts = 0
 
     async def run(self) -> Entry | None:
         if _is_in_turn.get():
-            return await self._repeat()
-        # A newcomer that went ahead of a queue could starve it.
-        if not self._place.has_queue and not isinstance(result := await self._attempt(), _Conflict):
+            return await self._repeat(takes_turns=False)
+        if not isinstance(result := await self._attempt(gives_way=True), _Conflict):
             return result
         try:
+            _is_in_turn.set(True)
             self._place.join()
             await self._place.wait((self._ring.closed,))
-            self._has_turn = True
-            entry = await self._repeat()
+            entry = await self._repeat(takes_turns=True)
             # Not in a `finally`, where the exception of a signal handler would leave the turn taken for ever.
-            self._place.leave()
+            self._leave()
             return entry
         except BaseException:
-            self._place.leave()
+            self._leave()
             raise
 
-    async def _repeat(self) -> Entry | None:
+    def _leave(self) -> None:
+        self._place.leave()
+        _is_in_turn.set(False)
+
+    async def _repeat(self, takes_turns: bool) -> Entry | None:
         deadline = monotonic() + self._ring.settings.timeout
         while isinstance(result := await self._attempt(), _Conflict):
             # Only checked between attempts: a write that the deadline cut short would have no outcome.
             if monotonic() >= deadline:
                 message = f"Other writers changed the key in all {self._attempts} attempts. Nothing was written."
-                self._place.fail_others(error := UnavailableError(message))
-                raise error
+                raise UnavailableError(message)
+            # To the back, since a quicker update may win where this one keeps losing.
+            if takes_turns:
+                self._place.join()
             await self._ring.pause(after_conflicts(self._attempts))
+            if takes_turns:
+                await self._place.wait((self._ring.closed,))
         return result
 
-    async def _attempt(self) -> Entry | _Conflict | None:
-        self._attempts += 1
+    async def _attempt(self, gives_way: bool = False) -> Entry | _Conflict | None:
         current = await self._send(entity.get(self._key))
-        change = await (self._change_in_turn(current) if self._has_turn else self._function(current))
+        change = await self._change(current)
         if change is None:
             return current
+        if change is DELETE and not current:
+            return None
+        # A newcomer that wrote ahead of a queue could starve it.
+        if gives_way and self._place.has_queue:
+            return _Conflict()
+        self._attempts += 1
         try:
             if change is not DELETE:
                 return await self._send(entity.replace(self._key, change, self._ttl, current))
-            if current:
-                await self._send(entity.delete(self._key, current.version))
+            assert current
+            await self._send(entity.delete(self._key, current.version))
             return None
         except ConflictError:
             return _Conflict()
 
-    async def _change_in_turn(self, current: Entry | None) -> Change:
+    async def _change(self, current: Entry | None) -> Change:
         try:
-            _is_in_turn.set(True)
             self._place.begin_callback()
             return await self._function(current)
         finally:
-            _is_in_turn.set(False)
             self._place.end_callback()
 
     async def _send(self, request: Request[T]) -> T:

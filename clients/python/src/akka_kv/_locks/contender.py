@@ -27,26 +27,28 @@ class Contender:
         self._record = record
         self._stop = stop
         self._stops = (ring.closed, stop)
-        self._position = QueuePosition(ring, record.key, owner, self._stops)
+        self._position = QueuePosition(ring, record.key, owner)
+        self._ended_position: QueuePosition | None = None
         # The key has no value, but its last holder may still be at work. No event tells of the end of that.
         self._has_met_early_expiry = False
 
     async def acquire(self, waits: bool) -> Grant | None:
-        """A waiter contends only after the client's earlier waiters for the key."""
+        """A waiter contends only after the client's earlier waiters. One that gives up leaves it its position."""
         if not waits:
             return await self._try()
         place = Place(self._ring.lock_queues, self._record.key)
         try:
             grant = await self._wait_in(place)
             # Not in a `finally`, where the exception of a signal handler would leave the turn taken for ever.
-            place.leave()
+            self._ended_position = place.leave(has_won=True)
             return grant
         except BaseException:
-            place.leave()
+            self._ended_position = place.leave()
             raise
 
     async def leave_line(self, timeout: float) -> None:
-        await self._try_note(self._position.leave(timeout))
+        if self._ended_position:
+            await self._try_note(self._ended_position.leave(timeout))
 
     async def _wait_in(self, place: Place) -> Grant:
         has_reached_ring = place.join()
@@ -54,6 +56,8 @@ class Contender:
         if has_reached_ring.is_set:
             self.has_tried.set()
             await place.wait(self._stops)
+        self._position = place.inherit(self._position)
+        if has_reached_ring.is_set:
             # The waiter before this one has usually just taken the key, so a try would only delay its release.
             grant = await self._try_when_claimable()
         else:
@@ -84,7 +88,7 @@ class Contender:
 
     async def _try(self) -> Grant | None:
         # A late write of this contender may have the key, which is then of no use to the next in line.
-        if not self._record.may_exist and await self._position.must_give_way():
+        if not self._record.may_exist and await self._position.must_give_way(self._stops):
             return None
         self._has_met_early_expiry = False
         try:
@@ -103,7 +107,7 @@ class Contender:
         """Until the key is free, or has a write of this contender that arrived late."""
         entry = await send(self._ring, entity.get(self._record.key), Options(stops=self._stops))
         while True:
-            await self._try_note(self._position.keep())
+            await self._try_note(self._position.keep(self._stops))
             if not entry or self._record.is_mine(entry):
                 return
             self._position.saw(entry)

@@ -22,11 +22,10 @@ class QueuePosition:
     The note grants nothing, so a race for it, or its loss, costs only time.
     """
 
-    def __init__(self, ring: Ring, lock_key: str, owner: str, stops: Signals) -> None:
+    def __init__(self, ring: Ring, lock_key: str, owner: str) -> None:
         self._ring = ring
         self._key = f"{lock_key}~next-in-line"
         self._name = f"{owner} {secrets.token_hex(8)}"
-        self._options = Options(stops=stops)
         # The first version that it saw. Versions follow ring time, so the lowest has waited longest.
         self._since: str | None = None
         self._ahead: bytes | None = None
@@ -50,33 +49,37 @@ class QueuePosition:
         self._since = self._since or ahead.version
         self._ahead = ahead.value
 
-    async def must_give_way(self) -> bool:
-        note = await self._rival_note() if self._has_room else None
+    async def must_give_way(self, stops: Signals) -> bool:
+        note = await self._rival_note(stops) if self._has_room else None
         if not note or not _since_of(note):
             return False
         self.saw(note)
         return True
 
-    async def keep(self) -> None:
+    async def keep(self, stops: Signals) -> None:
         """Writes the note if that is due, and nobody has waited longer."""
         if not self._since or not self.deserves_note or monotonic() < self._write_at:
             return
         self._write_at = monotonic() + NOTE_INTERVAL / 2
-        note = await self._rival_note()
+        note = await self._rival_note(stops)
         if note and _since_of(note) <= self._since:
             return
         # Without a condition, which a distant contender would never meet while near ones take turns.
         request = entity.put(self._key, f"{self._name} waits since {self._since}", _NOTE_TTL)
-        self._written = await send(self._ring, request, self._options)
+        self._written = await send(self._ring, request, Options(stops=stops))
 
     async def leave(self, timeout: float) -> None:
         if self._written:
             options = Options(deadline=monotonic() + timeout, stops=(), skips_queue=True)
             await send(self._ring, entity.delete(self._key, self._written), options)
 
-    async def _rival_note(self) -> Entry | None:
-        note = await send(self._ring, entity.get(self._key), self._options)
-        return None if note and note.value.startswith(self._name.encode()) else note
+    async def _rival_note(self, stops: Signals) -> Entry | None:
+        note = await send(self._ring, entity.get(self._key), Options(stops=stops))
+        if not note or not note.value.startswith(self._name.encode()):
+            return note
+        # An earlier waiter may have given up before the answer to its write.
+        self._written = note.version
+        return None
 
 
 def _since_of(note: Entry) -> str:

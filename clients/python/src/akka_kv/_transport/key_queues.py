@@ -1,16 +1,20 @@
 import math
 from collections import OrderedDict
+from typing import Any, TypeVar
 
 from .._clock import monotonic
 from .._errors import UnavailableError, restate
 from .._interpreter import Mutex
 from .runtime import Runtime, Signal, Signals
 
+T = TypeVar("T")
+
 
 class _Line:
     def __init__(self) -> None:
         self.places: OrderedDict[Place, None] = OrderedDict()
         self.has_reached_ring = Signal()
+        self.standing: Any = None
 
     @property
     def first(self) -> "Place | None":
@@ -25,7 +29,7 @@ class KeyQueues:
 
     Attributes:
         call: What the calls are, for the error.
-        timeout: How long a turn lasts after `Place.begin_callback`.
+        timeout: That of a call, and how long a turn lasts after `Place.begin_callback`.
     """
 
     def __init__(self, call: str, runtime: Runtime, timeout: float) -> None:
@@ -43,7 +47,7 @@ class Place:
         self._queues = queues
         self._key = (queues.runtime.event_loop(), key)
         self._turn = Signal()
-        self._has_joined = False
+        self._joined_at = math.inf
         self._failure: UnavailableError | None = None
         self._expires_at = math.inf
 
@@ -52,13 +56,14 @@ class Place:
         return self._key in self._queues.lines
 
     def join(self) -> Signal:
-        """Returns the queue's signal that the ring has answered one of its calls."""
-        self._has_joined = True
+        """Goes to the back, also from the front. Returns the queue's signal that the ring has answered a call of it."""
         with self._queues.mutex:
+            self._joined_at = monotonic()
+            self._turn = Signal()
             line = self._queues.lines.setdefault(self._key, _Line())
             line.places[self] = None
-            if line.first is self:
-                self._turn.set()
+            line.places.move_to_end(self)
+            (line.first or self)._turn.set()
             return line.has_reached_ring
 
     async def wait(self, signals: Signals) -> None:
@@ -68,6 +73,16 @@ class Place:
         if self._failure:
             raise restate(UnavailableError, f"An earlier {self._queues.call} failed.", self._failure)
 
+    def inherit(self, own: T) -> T:
+        """Returns the standing that an earlier call has left behind, or else makes `own` that of the queue."""
+        with self._queues.mutex:
+            line = self._queues.lines[self._key]
+            if line.first is not self:
+                return own
+            line.standing = line.standing or own
+            standing: T = line.standing
+            return standing
+
     def begin_callback(self) -> None:
         """A user's function that outlasts the timeout loses its turn, since it may be waiting for a later one."""
         self._expires_at = monotonic() + self._queues.timeout
@@ -76,25 +91,34 @@ class Place:
         self._expires_at = math.inf
 
     def fail_others(self, error: UnavailableError) -> None:
-        """Ends the waits behind this call, whose timeouts would otherwise add up."""
+        """Ends the waits behind this call that have lasted a whole timeout, since timeouts would otherwise add up."""
         with self._queues.mutex:
             line = self._queues.lines.get(self._key)
             if line and line.first is self:
                 for other in list(line.places)[1:]:
-                    other._failure = error
-                    other._turn.set()
+                    if monotonic() - other._joined_at >= self._queues.timeout:
+                        other._failure = error
+                        other._turn.set()
 
-    def leave(self) -> None:
-        """Passes the turn on. For any call, even one that has not joined or has left already."""
-        if not self._has_joined:
-            return
+    def leave(self, has_won: bool = False) -> Any:
+        """Passes the turn on. For any call, even one that has not joined or has left already.
+
+        Returns the queue's standing if that ends here: with a call that has won, or with the last one.
+        """
+        if self._joined_at == math.inf:
+            return None
         with self._queues.mutex:
-            if line := self._queues.lines.get(self._key):
-                line.places.pop(self, None)
-                if first := line.first:
-                    first._turn.set()
-                else:
-                    self._queues.lines.pop(self._key, None)
+            if not (line := self._queues.lines.get(self._key)):
+                return None
+            line.places.pop(self, None)
+            ended = None
+            if has_won or not line.places:
+                ended, line.standing = line.standing, None
+            if first := line.first:
+                first._turn.set()
+            else:
+                self._queues.lines.pop(self._key, None)
+            return ended
 
     def _end_expired_turn(self) -> float:
         """Returns the first moment at which a turn can expire. The waiters check that, since threads have no timers."""
