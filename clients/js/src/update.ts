@@ -38,42 +38,57 @@ export class Update {
 
   async run(): Promise<Entry | undefined> {
     if (inTurn.getStore()) return this.#repeat();
-    // A newcomer that went ahead of a queue could starve it.
-    if (!this.#ring.updateQueues.has(this.#key)) {
-      const result = await this.#attempt();
-      if (result !== CONFLICT) return result;
+    const result = await this.#attempt({ givesWay: true });
+    if (result !== CONFLICT) return result;
+    try {
+      this.#goToBack();
+      await this.#turn();
+      return await this.#repeat();
+    } finally {
+      this.#place?.[Symbol.dispose]();
     }
-    using place = this.#ring.updateQueues.join(this.#key);
-    await place.wait(this.#options.signal, this.#ring.closed);
-    this.#place = place;
-    return await this.#repeat();
+  }
+
+  #goToBack(): void {
+    const earlier = this.#place;
+    this.#place = this.#ring.updateQueues.join(this.#key);
+    earlier?.[Symbol.dispose]();
+  }
+
+  async #turn(): Promise<void> {
+    await this.#place?.wait(this.#options.signal, this.#ring.closed);
   }
 
   async #repeat(): Promise<Entry | undefined> {
     const deadline = this.#ring.newDeadline();
     for (;;) {
-      const result = await this.#attempt();
+      const result = await this.#attempt({ givesWay: false });
       if (result !== CONFLICT) return result;
       // Only checked between attempts: a write that the deadline cut short would have no outcome.
       if (performance.now() >= deadline) break;
+      // A quicker update may win where this one keeps losing.
+      if (this.#place) this.#goToBack();
       await this.#ring.pause(afterConflicts(this.#attempts), this.#options.signal);
+      await this.#turn();
     }
     const message = `Other writers changed the key in all ${this.#attempts} attempts. Nothing was written.`;
-    return this.#fail(new KvUnavailableError(message));
+    throw new KvUnavailableError(message);
   }
 
-  async #attempt(): Promise<Entry | undefined | typeof CONFLICT> {
-    this.#attempts++;
+  async #attempt({ givesWay }: { givesWay: boolean }): Promise<Entry | undefined | typeof CONFLICT> {
     const current = await this.#send(entity.get(this.#key));
     const value = await this.#change(current);
-    if (value === undefined) return current;
+    if (value === undefined || (value === null && !current)) return current;
+    // A newcomer that wrote ahead of a queue could starve it.
+    if (givesWay && this.#ring.updateQueues.has(this.#key)) return CONFLICT;
 
+    this.#attempts++;
     const { ttl } = this.#options;
     const unchanged = current ? { ifVersion: current.version } : { ifExists: false };
     const options = { ...unchanged, ttl, keepExpiry: !ttl };
     try {
       if (value !== null) return await this.#send(entity.put(this.#key, value, options));
-      if (current) await this.#send(entity.remove(this.#key, unchanged));
+      await this.#send(entity.remove(this.#key, unchanged));
       return undefined;
     } catch (error) {
       if (error instanceof KvConflictError) return CONFLICT;
@@ -90,13 +105,13 @@ export class Update {
     return await inTurn.run(true, updater, current);
   }
 
-  #send<T>(request: Request<T>): Promise<T> {
-    return this.#ring.send(request, { signal: this.#options.signal }).catch((error: unknown) => this.#fail(error));
-  }
-
-  /** Not for what the updater throws, which says nothing of the other updates. */
-  #fail(error: unknown): never {
-    this.#place?.failOthers(error);
-    throw error;
+  /** Only the ring's errors concern the other updates, and not those of the updater. */
+  async #send<T>(request: Request<T>): Promise<T> {
+    try {
+      return await this.#ring.send(request, { signal: this.#options.signal });
+    } catch (error) {
+      this.#place?.failOthers(error, this.#ring.settings.timeout);
+      throw error;
+    }
   }
 }

@@ -22,8 +22,8 @@ const POLL_WAIT = 5000;
 export class Contender implements AsyncDisposable {
   readonly #ring: Ring;
   readonly #record: LockRecord;
-  readonly #position: QueuePosition;
   readonly #signal?: AbortSignal;
+  #position: QueuePosition;
   #place?: Place;
   #lock?: Lock;
   /** The key has no value, but its last holder may still be at work. No event tells of the end of that. */
@@ -51,10 +51,11 @@ export class Contender implements AsyncDisposable {
     return this.#lock;
   }
 
-  /** Contends only after the client's earlier waiters for the key. */
+  /** Contends only after the client's earlier waiters for the key. One that gives up leaves it its position. */
   async acquire(): Promise<Lock> {
     const place = (this.#place = this.#ring.lockQueues.join(this.#record.key));
     await place.wait(this.#signal, this.#ring.closed);
+    this.#position = place.inherit(this.#position);
     // The waiter before this one has usually just taken the key, so a try would only delay its release.
     let lock = await (place.line.hasReachedRing ? this.#tryWhenClaimable() : this.#tryFirst(place));
     while (!lock) {
@@ -66,9 +67,9 @@ export class Contender implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#position.leave(WITHDRAWAL_TIMEOUT).catch(logFailure);
+    const ended = this.#place?.leave(this.#lock !== undefined);
+    if (ended instanceof QueuePosition) await ended.leave(WITHDRAWAL_TIMEOUT).catch(logFailure);
     if (!this.#lock) await this.#record.remove(WITHDRAWAL_TIMEOUT).catch(logFailure);
-    this.#place?.[Symbol.dispose]();
   }
 
   /** It fails as any call does, so that a wrong URL is noticed. */
@@ -78,7 +79,7 @@ export class Contender implements AsyncDisposable {
       place.line.hasReachedRing = true;
       return lock;
     } catch (error) {
-      place.failOthers(error);
+      place.failOthers(error, this.#ring.settings.timeout);
       throw error;
     }
   }

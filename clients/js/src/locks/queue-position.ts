@@ -74,7 +74,10 @@ export class QueuePosition {
 
   async #read(signal?: AbortSignal): Promise<Entry | undefined> {
     try {
-      return await this.#ring.send(entity.get(this.#key), { signal });
+      const note = await this.#ring.send(entity.get(this.#key), { signal });
+      // An earlier waiter may have given up before the answer to its write.
+      if (note && this.#isMine(note)) this.#written = note;
+      return note;
     } catch (error) {
       // The note's key may be too long. Any other refusal meets the claim as well.
       if (error instanceof KvRefusedError) return undefined;

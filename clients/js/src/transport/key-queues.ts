@@ -5,6 +5,7 @@ interface Line {
   readonly places: Set<Place>;
   /** Whether the ring has answered one of its calls. */
   hasReachedRing: boolean;
+  standing?: unknown;
 }
 
 /**
@@ -32,6 +33,7 @@ export class KeyQueues {
 export class Place implements Disposable {
   /** Resolves when the turn has come, or with the error of an earlier call. */
   readonly #turn = Promise.withResolvers<KvUnavailableError | undefined>();
+  readonly #joinedAt = performance.now();
   readonly #call: string;
   readonly #onEmpty: () => void;
 
@@ -51,10 +53,26 @@ export class Place implements Disposable {
     throw new KvUnavailableError(`An earlier ${this.#call} failed. ${message}`, { status, code, retryAfter, cause });
   }
 
-  /** Ends the waits behind this call if the ring is unavailable, since their timeouts would add up. */
-  failOthers(error: unknown): void {
+  /** Returns the standing that an earlier call has left behind, or else makes `own` that of the queue. */
+  inherit<T>(own: T): T {
+    return (this.line.standing ??= own) as T;
+  }
+
+  /** If the ring is unavailable, ends the waits that have lasted a whole timeout, since timeouts would add up. */
+  failOthers(error: unknown, timeout: number): void {
     if (!(error instanceof KvUnavailableError) || !this.line.places.has(this)) return;
-    for (const place of this.line.places) place.#turn.resolve(error);
+    for (const place of this.line.places) {
+      if (performance.now() - place.#joinedAt >= timeout) place.#turn.resolve(error);
+    }
+  }
+
+  /** Passes the turn on. Returns the queue's standing if that ends here: with a call that has won, or the last one. */
+  leave(hasWon: boolean): unknown {
+    this[Symbol.dispose]();
+    if (!hasWon && this.line.places.size > 0) return undefined;
+    const { standing } = this.line;
+    this.line.standing = undefined;
+    return standing;
   }
 
   [Symbol.dispose](): void {
