@@ -30,7 +30,7 @@ public static class KvLeaseExtensions
         var contender = new Contender(client.Ring, key, options, waits: true);
         using var place = client.Ring.LeaseQueues.Join(key);
         await using var withdrawal = contender.ConfigureAwait(false);
-        await place.WaitAsync(cancellationToken).ConfigureAwait(false);
+        await contender.TakeTurnAsync(place, cancellationToken).ConfigureAwait(false);
         // The waiter before this one has usually just taken the key, so a try would only delay its release.
         var lease = place.HasReachedRing
             ? null

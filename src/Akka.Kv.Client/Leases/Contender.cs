@@ -13,8 +13,9 @@ internal sealed class Contender : IAsyncDisposable
     private readonly LeaseRecord _record;
     private readonly LeaseCleanup _cleanup;
     private readonly Lookout _lookout;
-    private readonly QueuePosition _position;
     private readonly bool _waits;
+    private QueuePosition _position;
+    private KeyQueues.Place? _place;
     private Task _claim = Task.CompletedTask;
     private bool _hasGivenWay;
     private KvLease? _lease;
@@ -30,6 +31,17 @@ internal sealed class Contender : IAsyncDisposable
         _cleanup = new(_ring, _record, _lookout);
         var position = new QueuePosition(_ring, key, _options.OwnerName);
         _position = waits ? position : KeptPositions.Resume(_ring, key, position);
+    }
+
+    /// <summary>Waits for the client's earlier waiters. One that gives up leaves it its position.</summary>
+    /// <param name="place">It is left when the contender is disposed of.</param>
+    public async Task TakeTurnAsync(KeyQueues.Place place, CancellationToken cancellationToken)
+    {
+        _place = place;
+        await place.WaitAsync(cancellationToken).ConfigureAwait(false);
+        _position = place.Inherit(_position);
+        // Each of the waiters may be first for less than a beat.
+        _position.Keep();
     }
 
     public async Task<KvLease?> TryAsync(CancellationToken cancellationToken)
@@ -71,7 +83,9 @@ internal sealed class Contender : IAsyncDisposable
         var withdrawal = _lease is null ? WithdrawAsync() : Task.CompletedTask;
         if (!_waits && _lease is not null)
             KeptPositions.Forget(_ring, _record.Key);
-        var leaving = _waits || _lease is not null ? _position.LeaveAsync() : Task.CompletedTask;
+        var hasWon = _lease is not null;
+        var ended = _place?.Leave(hasWon) as QueuePosition ?? (hasWon ? _position : null);
+        var leaving = ended?.LeaveAsync() ?? Task.CompletedTask;
         await Task.WhenAll(withdrawal, leaving).EndsWithinAsync(WithdrawalTimeout).ConfigureAwait(false);
     }
 

@@ -12,27 +12,50 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
     private readonly EntityRequests _requests = new(ring, quorum: "");
     private KeyQueues.Place? _place;
     private bool _isChanging;
+    private int _writes;
 
     public async Task<KvEntry?> RunAsync(CancellationToken cancellationToken)
     {
         if (IsInTurn.Value)
-            return await RepeatAsync(made: 0, cancellationToken).ConfigureAwait(false);
-        // A newcomer that went ahead of a queue could starve it.
-        if (ring.UpdateQueues.Has(Utf8.CheckKey(key)))
-            return await RepeatInTurnAsync(made: 0, cancellationToken).ConfigureAwait(false);
-        return await TryOnceAsync(cancellationToken).ConfigureAwait(false) is (true, var written)
+        {
+            return await RepeatAsync(() => TryOnceAsync(givesWay: false, cancellationToken), cancellationToken)
+                .ConfigureAwait(false);
+        }
+
+        return await TryOnceAsync(givesWay: true, cancellationToken).ConfigureAwait(false) is (true, var written)
             ? written
-            : await RepeatInTurnAsync(made: 1, cancellationToken).ConfigureAwait(false);
+            : await RepeatInTurnAsync(cancellationToken).ConfigureAwait(false);
     }
 
-    private async Task<KvEntry?> RepeatInTurnAsync(int made, CancellationToken cancellationToken)
+    private async Task<KvEntry?> RepeatInTurnAsync(CancellationToken cancellationToken)
     {
-        using var place = _place = ring.UpdateQueues.Join(key);
-        await place.WaitAsync(cancellationToken).ConfigureAwait(false);
-        IsInTurn.Value = true;
+        _place = ring.UpdateQueues.Join(key);
         try
         {
-            return await RepeatAsync(made, cancellationToken).ConfigureAwait(false);
+            // The update's time begins with its first turn.
+            await _place.WaitAsync(cancellationToken).ConfigureAwait(false);
+            IsInTurn.Value = true;
+            return await RepeatAsync(() => TryInTurnAsync(_place, cancellationToken), cancellationToken)
+                .ConfigureAwait(false);
+        }
+        finally
+        {
+            _place.Dispose();
+        }
+    }
+
+    private Task<KvEntry?> RepeatAsync(Func<Task<(bool, KvEntry?)>> attempt, CancellationToken cancellationToken) =>
+        new ConflictRetry(ring.Clock, ring.Timeouts.Call, "the key") { Made = _writes }
+            .RunAsync(attempt, cancellationToken);
+
+    private async Task<(bool IsApplied, KvEntry? Written)> TryInTurnAsync(
+        KeyQueues.Place place, CancellationToken cancellationToken)
+    {
+        await place.WaitAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            if (await TryOnceAsync(givesWay: false, cancellationToken).ConfigureAwait(false) is (true, var written))
+                return (true, written);
         }
         // What the user's function throws says nothing of the other updates.
         catch (KvUnavailableException e) when (!_isChanging)
@@ -40,18 +63,27 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
             place.FailOthers(e);
             throw;
         }
+
+        // To the back, since a quicker update may win where this one keeps losing.
+        _place = ring.UpdateQueues.Join(key);
+        place.Dispose();
+        return (false, null);
     }
 
-    private Task<KvEntry?> RepeatAsync(int made, CancellationToken cancellationToken) =>
-        new ConflictRetry(ring.Clock, ring.Timeouts.Call, "the key") { Made = made }
-            .RunAsync(() => TryOnceAsync(cancellationToken), cancellationToken);
-
-    private async Task<(bool IsApplied, KvEntry? Written)> TryOnceAsync(CancellationToken cancellationToken)
+    private async Task<(bool IsApplied, KvEntry? Written)> TryOnceAsync(
+        bool givesWay, CancellationToken cancellationToken)
     {
         // Each request has its whole time. One that the update's deadline cut short would have no outcome.
         var current = await _requests.GetAsync(key, ring.NewDeadline(), cancellationToken).ConfigureAwait(false);
-        if (Change(current) is not { } value)
-            return (current is null || await TryDeleteAsync(current, cancellationToken).ConfigureAwait(false), null);
+        var value = Change(current);
+        if (value is null && current is null)
+            return (true, null);
+        // A newcomer that wrote ahead of a queue could starve it.
+        if (givesWay && ring.UpdateQueues.Has(key))
+            return (false, null);
+        _writes++;
+        if (value is null)
+            return (await TryDeleteAsync(current!, cancellationToken).ConfigureAwait(false), null);
         var written = await TryPutAsync(current, value, cancellationToken).ConfigureAwait(false);
         return (written is not null, written);
     }

@@ -5,10 +5,13 @@ namespace Akka.Kv.Client.Transport;
 /// has a queue only while calls are in it. A turn grants nothing: the ring still judges each write.
 /// </summary>
 /// <param name="call">What the calls are, for the error.</param>
-internal sealed class KeyQueues(string call)
+/// <param name="timeout">That of a call.</param>
+internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
 {
     private readonly Dictionary<string, Line> _lines = new(StringComparer.Ordinal);
     private readonly string _call = call;
+    private readonly Clock _clock = clock;
+    private readonly TimeSpan _timeout = timeout;
     private readonly Lock _gate = new();
 
     public bool Has(string key)
@@ -30,11 +33,13 @@ internal sealed class KeyQueues(string call)
         private readonly string _key;
         private readonly Line _line;
         private readonly LinkedListNode<Place> _node;
+        private readonly TimeSpan _joinedAt;
 
         public Place(KeyQueues queues, string key)
         {
             _queues = queues;
             _key = key;
+            _joinedAt = queues._clock.Now;
             lock (queues._gate)
             {
                 _line = queues._lines[key] = queues._lines.GetValueOrDefault(key) ?? new();
@@ -54,13 +59,40 @@ internal sealed class KeyQueues(string call)
             throw new KvUnavailableException($"An earlier {_queues._call} failed. {earlier.Message}", earlier);
         }
 
-        /// <summary>Ends the waits behind this call, whose timeouts would otherwise add up.</summary>
+        /// <summary>Only for the call whose turn it is.</summary>
+        /// <returns>The standing that an earlier call has left behind, or else its own, now the queue's.</returns>
+        public T Inherit<T>(T own) where T : class
+        {
+            lock (_queues._gate)
+                return (T)(_line.Standing ??= own);
+        }
+
+        /// <summary>Ends the waits that have lasted a whole timeout, since timeouts would otherwise add up.</summary>
         public void FailOthers(KvUnavailableException error)
         {
+            var latest = _queues._clock.Now - _queues._timeout;
             lock (_queues._gate)
             {
                 for (var other = _node.Next; other is not null; other = other.Next)
-                    other.Value._turn.TrySetResult(error);
+                {
+                    if (other.Value._joinedAt <= latest)
+                        other.Value._turn.TrySetResult(error);
+                }
+            }
+        }
+
+        /// <summary>Passes the turn on.</summary>
+        /// <returns>The queue's standing if that ends here: with a call that has won, or with the last one.</returns>
+        public object? Leave(bool hasWon)
+        {
+            lock (_queues._gate)
+            {
+                Dispose();
+                if (!hasWon && _line.Places.Count > 0)
+                    return null;
+                var standing = _line.Standing;
+                _line.Standing = null;
+                return standing;
             }
         }
 
@@ -84,5 +116,7 @@ internal sealed class KeyQueues(string call)
         public LinkedList<Place> Places { get; } = [];
 
         public bool HasReachedRing { get; set; }
+
+        public object? Standing { get; set; }
     }
 }

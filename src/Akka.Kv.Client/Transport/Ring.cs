@@ -46,6 +46,8 @@ internal sealed class Ring : IDisposable
             Router = options.PreferReplicas && nodes.Length > 1 ? new(this, options.Zone) : null,
         };
         BatchCut = new(Timeouts.Attempt);
+        UpdateQueues = new("update of the key", Clock, Timeouts.Call);
+        LeaseQueues = new("wait for the lease", Clock, Timeouts.Call);
         RingCheck = new(this);
         RollCall = new(this);
     }
@@ -78,9 +80,9 @@ internal sealed class Ring : IDisposable
 
     public HttpSender Sender { get; }
 
-    public KeyQueues UpdateQueues { get; } = new("update of the key");
+    public KeyQueues UpdateQueues { get; }
 
-    public KeyQueues LeaseQueues { get; } = new("wait for the lease");
+    public KeyQueues LeaseQueues { get; }
 
     /// <summary>Null if a refused call ends at its timeout, as any other does.</summary>
     public BusyWait? BusyWait { get; set; }

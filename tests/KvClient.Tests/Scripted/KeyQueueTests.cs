@@ -8,27 +8,29 @@ public sealed class KeyQueueTests : IDisposable
 
     private readonly TaskCompletionSource<Func<string>> _goOn = new();
     private readonly FakeTimeProvider _time = new();
+    private readonly HttpClient _http = new(new Synchronous());
     private readonly ScriptedNode _node;
     private readonly KvClient _kv;
-    private volatile bool _isDown;
+    private volatile bool _isMissing;
 
     public KeyQueueTests()
     {
-        _node = new(request => _isDown ? Down
-            : IsRead(request) ? Reply.Value("old", 1)
+        _node = new(request => IsRead(request) ? (_isMissing ? Reply.NotFound : Reply.Value("old", 1))
+            : request.Body == "down" ? Down
             : request.Body == "late" ? Reply.ConditionFailed
             : Reply.Created(2));
         var options = Clients.OptionsFor(_node);
         options.TimeProvider = _time;
-        _kv = new(options);
+        _kv = new(options, _http);
     }
 
     private IEnumerable<string> Written =>
-        _node.Requests.Where(request => !IsRead(request)).Select(request => request.Body).Skip(1);
+        _node.Requests.Select(request => request.Body).Where(body => body is not ("" or "late" or "down"));
 
     public void Dispose()
     {
         _kv.Dispose();
+        _http.Dispose();
         _node.Dispose();
     }
 
@@ -37,9 +39,9 @@ public sealed class KeyQueueTests : IDisposable
     {
         using var cancellation = new CancellationTokenSource();
         var first = await TakeTurn();
-        var second = Update("second");
-        var cancelled = _kv.UpdateTextAsync("k", _ => "cancelled", cancellationToken: cancellation.Token);
-        var third = Update("third");
+        var second = Enqueue(() => "second");
+        var cancelled = Enqueue(() => "cancelled", cancellation.Token);
+        var third = Enqueue(() => "third");
 
         await cancellation.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled);
@@ -54,7 +56,7 @@ public sealed class KeyQueueTests : IDisposable
     public async Task What_a_function_throws_fails_no_other_update()
     {
         var first = await TakeTurn();
-        var second = Update("second");
+        var second = Enqueue(() => "second");
 
         _goOn.SetResult(() => throw new KvUnavailableException("Of another ring."));
 
@@ -64,18 +66,67 @@ public sealed class KeyQueueTests : IDisposable
     }
 
     [Fact]
-    public async Task An_outage_fails_the_waiting_updates_at_once_and_no_later_one()
+    public async Task An_outage_fails_only_the_updates_that_have_waited_a_whole_timeout()
     {
-        Task[] updates = [await TakeTurn(), Update("never"), Update("never")];
-
-        _isDown = true;
+        var hasTurn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var mayFail = new TaskCompletionSource();
+        var first = await TakeTurn();
+        var failing = Enqueue(InTurn(() =>
+        {
+            hasTurn.SetResult();
+            return mayFail.Task.Wait(Clients.Patience) ? "down" : "stuck";
+        }));
+        var old = Enqueue(() => "never");
+        // In two steps, since a function that lasts a whole timeout loses its turn.
+        _time.Advance(Clients.Patience / 2);
         _goOn.SetResult(() => "first");
+        await Task.WhenAll(first, hasTurn.Task).WaitAsync(Clients.Patience);
+        _time.Advance(Clients.Patience / 2);
+        var recent = Enqueue(() => "recent");
 
-        foreach (var update in updates)
-            await Assert.ThrowsAsync<KvUnavailableException>(() => update);
-        Assert.Equal(4, _node.Requests.Count);
-        _isDown = false;
-        await Update("later");
+        mayFail.SetResult();
+
+        await Assert.ThrowsAsync<KvUnavailableException>(() => failing);
+        var error = await Assert.ThrowsAsync<KvUnavailableException>(() => old);
+        Assert.StartsWith("An earlier update of the key failed.", error.Message, StringComparison.Ordinal);
+        await recent;
+        Assert.Equal(["first", "recent"], Written);
+    }
+
+    [Fact]
+    public async Task An_update_that_writes_nothing_does_not_wait()
+    {
+        var first = await TakeTurn();
+        _isMissing = true;
+
+        Assert.Null(await _kv.UpdateAsync("k", _ => null).WaitAsync(Clients.Patience));
+
+        Assert.False(first.IsCompleted);
+        _goOn.SetResult(() => "first");
+        await first;
+    }
+
+    [Fact]
+    public async Task An_update_that_keeps_losing_goes_to_the_back_and_fails_alone_at_its_own_deadline()
+    {
+        var first = await TakeTurn();
+        var second = Enqueue(() => "second");
+
+        _goOn.SetResult(() => "late");
+        await second;
+        // It pauses at the back, and then has one more attempt.
+        _time.Advance(Clients.Patience);
+
+        await Eventually.Holds(
+            () =>
+            {
+                _time.Advance(TimeSpan.FromMilliseconds(1));
+                return first.IsCompleted;
+            },
+            "the end of the first update");
+        var error = await Assert.ThrowsAsync<KvUnavailableException>(() => first);
+        Assert.Contains("each of 3 attempts", error.Message, StringComparison.Ordinal);
+        Assert.Equal(["second"], Written);
     }
 
     [Fact]
@@ -93,7 +144,7 @@ public sealed class KeyQueueTests : IDisposable
     public async Task A_function_that_outlasts_the_timeout_loses_its_turn()
     {
         var first = await TakeTurn();
-        var second = Update("second");
+        var second = Enqueue(() => "second");
 
         _time.Advance(Clients.Patience);
         await second;
@@ -104,18 +155,57 @@ public sealed class KeyQueueTests : IDisposable
     }
 
     [Fact]
-    public async Task The_waiters_for_a_lease_fail_together_if_the_ring_is_unavailable_from_the_start()
+    public async Task A_waiter_for_a_lease_that_has_not_waited_a_whole_timeout_outlasts_the_failure_of_the_first()
     {
         var haveQueued = new TaskCompletionSource();
-        using var node = new ScriptedNode(_ => haveQueued.Task.Wait(Clients.Patience) ? Down : Reply.Drop);
+        using var node = new ScriptedNode(request => request.Index == 0 && haveQueued.Task.Wait(Clients.Patience) ? Down
+            : IsRead(request) ? Reply.NotFound
+            : request.Body.Length > 0 ? Reply.Created(2)
+            : Reply.Deleted);
         using var kv = Clients.Of(node);
 
-        var waiters = Enumerable.Range(0, 5).Select(_ => kv.AcquireLeaseAsync("lease")).ToList();
+        var (first, second) = (kv.AcquireLeaseAsync("lease"), kv.AcquireLeaseAsync("lease"));
         haveQueued.SetResult();
 
-        foreach (var waiter in waiters)
-            await Assert.ThrowsAsync<KvUnavailableException>(() => waiter);
-        Assert.Single(node.Requests);
+        await Assert.ThrowsAsync<KvUnavailableException>(() => first);
+        await using var lease = await second.WaitAsync(Clients.Patience);
+        Assert.True(lease.IsHeld);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_waiter_that_gives_up_leaves_its_note_to_the_next_until_one_wins_or_all_have_left(bool wins)
+    {
+        using var rivals = new Rivals();
+        using var kv = Clients.Of(rivals.Node);
+        using CancellationTokenSource endsFirst = new(), endsSecond = new(), endsRest = new();
+        var (first, second) = (Acquire(endsFirst), Acquire(endsSecond));
+        await Eventually.Holds(() => rivals.Notes.Count > 0, "the first waiter's note");
+
+        await endsFirst.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
+        var count = rivals.Notes.Count;
+        await Eventually.Holds(() => rivals.Notes.Count > count + 1, "the note's renewal");
+        Assert.Single(rivals.Notes.Distinct());
+
+        Task<KvLease>[] rest = [Acquire(endsRest), Acquire(endsRest)];
+        if (wins)
+            rivals.Release();
+        await endsSecond.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => second);
+        if (wins)
+        {
+            await using var lease = await await Task.WhenAny(rest).WaitAsync(Clients.Patience);
+            await Eventually.Holds(() => rivals.Notes.Distinct().Count() == 3, "a removal, and a new note");
+        }
+
+        await endsRest.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(rest));
+        await Eventually.Holds(() => rivals.Notes[^1].Length == 0, "the note's removal");
+
+        Task<KvLease> Acquire(CancellationTokenSource end) =>
+            kv.AcquireLeaseAsync("lease", cancellationToken: end.Token);
     }
 
     [Fact]
@@ -144,16 +234,101 @@ public sealed class KeyQueueTests : IDisposable
 
     private static bool IsRead(Received request) => request.Line.StartsWith("GET", StringComparison.Ordinal);
 
+    /// <summary>The function's first result loses.</summary>
+    private static Func<string> InTurn(Func<string> function)
+    {
+        var calls = 0;
+        return () => Interlocked.Increment(ref calls) == 1 ? "late" : function();
+    }
+
+    /// <summary>The handler is synchronous, so the update is in the queue when its call returns.</summary>
+    private Task Enqueue(Func<string> function, CancellationToken cancellationToken = default)
+    {
+        var reader = 0;
+        var update = _kv.UpdateTextAsync(
+            "k",
+            _ =>
+            {
+                reader = Environment.CurrentManagedThreadId;
+                return function();
+            },
+            cancellationToken: cancellationToken);
+        Assert.Equal(Environment.CurrentManagedThreadId, reader);
+        return update.WaitAsync(Clients.Patience, CancellationToken.None);
+    }
+
     private Task Update(string value) => _kv.UpdateTextAsync("k", _ => value).WaitAsync(Clients.Patience);
 
     /// <returns>An update that has had a conflict, and keeps its turn until it is told how to go on.</returns>
     private async Task<Task> TakeTurn()
     {
         var calls = 0;
-        var update = _kv.UpdateTextAsync("k", _ => Interlocked.Increment(ref calls) == 1
+        var update = Task.Run(() => _kv.UpdateTextAsync("k", _ => Interlocked.Increment(ref calls) == 1
             ? "late"
-            : _goOn.Task.WaitAsync(Clients.Patience).Result.Invoke());
+            : _goOn.Task.WaitAsync(Clients.Patience).Result.Invoke()));
         await Eventually.Holds(() => Volatile.Read(ref calls) == 2, "the update's turn");
         return update;
+    }
+
+    /// <summary>They take four turns with a lease and then keep it, so only the first waiter is passed over.</summary>
+    private sealed class Rivals : IDisposable
+    {
+        private int _turns;
+        private bool _isFree;
+
+        public Rivals() => Node = new(Answer);
+
+        public ScriptedNode Node { get; }
+
+        /// <summary>The writes of the note. A removal is empty.</summary>
+        public List<string> Notes =>
+            [.. Node.Requests.Where(request => IsNote(request) && !IsRead(request)).Select(request => request.Body)];
+
+        /// <summary>A running poll does not notice. After one grant, the rivals take four more turns.</summary>
+        public void Release() => Volatile.Write(ref _isFree, true);
+
+        public void Dispose() => Node.Dispose();
+
+        private static bool IsNote(Received request) => request.Line.Contains("next-in-line");
+
+        private Reply Answer(Received request)
+        {
+            if (request.Line.StartsWith("DELETE", StringComparison.Ordinal))
+                return Reply.Deleted;
+            if (IsNote(request))
+                return IsRead(request) ? Reply.NotFound : Reply.Created(9);
+            if (!IsRead(request))
+                return Claim();
+            if (Volatile.Read(ref _isFree))
+                return Reply.NotFound;
+            if (request.Line.Contains("seen=0000000000000004"))
+                return Reply.Silence;
+            var turn = Math.Min(Interlocked.Increment(ref _turns), 4);
+            return Reply.Value($"rival {turn}", (ulong)turn);
+        }
+
+        private Reply Claim()
+        {
+            if (!Interlocked.Exchange(ref _isFree, false))
+                return Reply.ConditionFailed;
+            Volatile.Write(ref _turns, 0);
+            return Reply.Created(8);
+        }
+    }
+
+    private sealed class Synchronous() : DelegatingHandler(new SocketsHttpHandler { UseProxy = false })
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken) =>
+            Task.FromResult(Task.Run(() => FetchAsync(request, cancellationToken), cancellationToken)
+                .GetAwaiter().GetResult());
+
+        private async Task<HttpResponseMessage> FetchAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var response = await base.SendAsync(request, cancellationToken);
+            await response.Content.LoadIntoBufferAsync(cancellationToken);
+            return response;
+        }
     }
 }
