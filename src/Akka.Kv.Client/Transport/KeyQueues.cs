@@ -81,12 +81,18 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
             }
         }
 
-        /// <summary>Passes the turn on.</summary>
+        /// <summary>A first call that gives up passes its turn to the newest: the oldest may have no time.</summary>
         /// <returns>The queue's standing if that ends here: with a call that has won, or with the last one.</returns>
         public object? Leave(bool hasWon)
         {
             lock (_queues._gate)
             {
+                if (!hasWon && _line.Places.First == _node && _line.Places.Last is { } newest && newest != _node)
+                {
+                    _line.Places.Remove(newest);
+                    _line.Places.AddAfter(_node, newest);
+                }
+
                 Dispose();
                 if (!hasWon && _line.Places.Count > 0)
                     return null;

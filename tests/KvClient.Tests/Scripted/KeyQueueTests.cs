@@ -209,6 +209,24 @@ public sealed class KeyQueueTests : IDisposable
     }
 
     [Fact]
+    public async Task A_waiter_that_gives_up_passes_its_turn_to_the_newest()
+    {
+        using var rivals = new Rivals();
+        using var kv = Clients.Of(rivals.Node);
+        using var end = new CancellationTokenSource();
+        var first = kv.AcquireLeaseAsync("lease", cancellationToken: end.Token);
+        var (second, third) = (kv.AcquireLeaseAsync("lease"), kv.AcquireLeaseAsync("lease"));
+        await Eventually.Holds(() => rivals.Notes.Count > 0, "the first waiter's note");
+
+        rivals.Release();
+        await end.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
+        await using var lease = await third.WaitAsync(Clients.Patience);
+        Assert.False(second.IsCompleted);
+    }
+
+    [Fact]
     public async Task The_next_waiter_takes_over_from_a_cancelled_one_and_all_end_with_their_client()
     {
         using var node = new ScriptedNode(request => IsLongPoll(request) ? Reply.Silence

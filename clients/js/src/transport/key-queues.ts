@@ -3,6 +3,8 @@ import { AbortScope } from './abort-scope.js';
 
 interface Line {
   readonly places: Set<Place>;
+  /** The one whose turn it is. */
+  first?: Place;
   /** Whether the ring has answered one of its calls. */
   hasReachedRing: boolean;
   standing?: unknown;
@@ -40,7 +42,7 @@ export class Place implements Disposable {
   constructor(readonly line: Line, call: string, onEmpty: () => void) {
     this.#call = call;
     this.#onEmpty = onEmpty;
-    if (line.places.add(this).size === 1) this.#turn.resolve(undefined);
+    if (line.places.add(this).size === 1) this.#beginTurn();
   }
 
   /** Rejects with the reason of a signal, or after an earlier call's `failOthers`. */
@@ -66,8 +68,13 @@ export class Place implements Disposable {
     }
   }
 
-  /** Passes the turn on. Returns the queue's standing if that ends here: with a call that has won, or the last one. */
+  /**
+   * Leaves, and returns the queue's standing if that ends here: with a call that has won, or with the last one. A first
+   * call that gives up passes its turn to the newest, since the oldest may have no time left to use it.
+   */
   leave(hasWon: boolean): unknown {
+    const heir = this.line.first === this && !hasWon ? [...this.line.places].findLast((place) => place !== this) : null;
+    if (heir) heir.#beginTurn();
     this[Symbol.dispose]();
     if (!hasWon && this.line.places.size > 0) return undefined;
     const { standing } = this.line;
@@ -77,8 +84,13 @@ export class Place implements Disposable {
 
   [Symbol.dispose](): void {
     if (!this.line.places.delete(this)) return;
-    const [first] = this.line.places;
-    if (first) first.#turn.resolve(undefined);
-    else this.#onEmpty();
+    const [oldest] = this.line.places;
+    if (!oldest) this.#onEmpty();
+    else if (this.line.first === this) oldest.#beginTurn();
+  }
+
+  #beginTurn(): void {
+    this.line.first = this;
+    this.#turn.resolve(undefined);
   }
 }

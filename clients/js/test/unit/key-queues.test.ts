@@ -65,13 +65,15 @@ test('a key has a queue only while calls are in it', () => {
   expect([queues.has('a'), later.line.places.size]).toEqual([true, 1]);
 });
 
-test('a standing passes on until a call wins, or the last one leaves', () => {
+test('a standing passes to the newest until a call wins, or the last one leaves', async () => {
   const queues = new KeyQueues('call');
   const [first, second, third, fourth] = [queues.join('a'), queues.join('a'), queues.join('a'), queues.join('a')];
   expect([first.inherit('first'), first.leave(false)]).toEqual(['first', undefined]);
-  expect([second.inherit('second'), second.leave(true)]).toEqual(['first', 'first']);
-  expect([third.inherit('third'), third.leave(false)]).toEqual(['third', undefined]);
-  expect(fourth.leave(false)).toBe('third');
+  await fourth.wait();
+  expect([fourth.inherit('fourth'), fourth.leave(true)]).toEqual(['first', 'first']);
+  await second.wait();
+  expect([second.inherit('second'), second.leave(false)]).toEqual(['second', undefined]);
+  expect(third.leave(false)).toBe('second');
 });
 
 test('updates wait in order, and neither for an aborted one nor for another key', async () => {

@@ -284,15 +284,15 @@ def test_an_outage_from_the_start_fails_only_the_waiters_that_have_waited_a_whol
         assert recent.result(PATIENCE)
 
 
-def test_a_standing_passes_on_until_a_call_wins_or_the_last_one_leaves(server):
+def test_a_standing_passes_to_the_newest_until_a_call_wins_or_the_last_one_leaves(server):
     with Kv(server.url) as kv:
         first, second, third, fourth = places = [Place(kv._ring().lock_queues, "l") for _ in range(4)]
         for place in places:
             place.join()
-        assert (first.inherit("first"), first.leave()) == ("first", None)
-        assert (second.inherit("second"), second.leave(has_won=True)) == ("first", "first")
-        assert (third.inherit("third"), third.leave()) == ("third", None)
-        assert fourth.leave() == "third"
+        assert (first.inherit("first"), first.end_wait(has_won=False)) == ("first", None)
+        assert (fourth.inherit("fourth"), fourth.end_wait(has_won=True)) == ("first", "first")
+        assert (second.inherit("second"), second.end_wait(has_won=False)) == ("second", None)
+        assert third.end_wait(has_won=False) == "second"
 
 
 def test_a_waiter_that_gives_up_leaves_its_note_to_the_next_and_the_last_removes_it(server):

@@ -40,10 +40,10 @@ class Contender:
         try:
             grant = await self._wait_in(place)
             # Not in a `finally`, where the exception of a signal handler would leave the turn taken for ever.
-            self._ended_position = place.leave(has_won=True)
+            self._ended_position = place.end_wait(has_won=True)
             return grant
         except BaseException:
-            self._ended_position = place.leave()
+            self._ended_position = place.end_wait(has_won=False)
             raise
 
     async def leave_line(self, timeout: float) -> None:

@@ -100,25 +100,32 @@ class Place:
                         other._failure = error
                         other._turn.set()
 
-    def leave(self, has_won: bool = False) -> Any:
-        """Passes the turn on. For any call, even one that has not joined or has left already.
+    def end_wait(self, has_won: bool) -> Any:
+        """Leaves, and returns the queue's standing if that ends here: with a call that has won, or with the last one.
 
-        Returns the queue's standing if that ends here: with a call that has won, or with the last one.
+        A first call that gives up passes its turn to the newest, since the oldest may have no time left to use it.
         """
-        if self._joined_at == math.inf:
-            return None
         with self._queues.mutex:
-            if not (line := self._queues.lines.get(self._key)):
+            line = self._queues.lines.get(self._key) or _Line()
+            if line.first is self and not has_won:
+                line.places.move_to_end(next(reversed(line.places)), last=False)
+            self.leave()
+            if line.places and not has_won:
                 return None
-            line.places.pop(self, None)
-            ended = None
-            if has_won or not line.places:
-                ended, line.standing = line.standing, None
-            if first := line.first:
-                first._turn.set()
-            else:
-                self._queues.lines.pop(self._key, None)
+            ended, line.standing = line.standing, None
             return ended
+
+    def leave(self) -> None:
+        """Passes the turn on. For any call, even one that has not joined or has left already."""
+        if self._joined_at == math.inf:
+            return
+        with self._queues.mutex:
+            if line := self._queues.lines.get(self._key):
+                line.places.pop(self, None)
+                if first := line.first:
+                    first._turn.set()
+                else:
+                    self._queues.lines.pop(self._key, None)
 
     def _end_expired_turn(self) -> float:
         """Returns the first moment at which a turn can expire. The waiters check that, since threads have no timers."""
