@@ -43,7 +43,9 @@ export class Update {
     try {
       this.#goToBack();
       await this.#turn();
-      return await this.#repeat();
+      const entry = await this.#repeat();
+      this.#place?.noteSuccess();
+      return entry;
     } finally {
       this.#place?.[Symbol.dispose]();
     }
@@ -60,7 +62,7 @@ export class Update {
   }
 
   async #repeat(): Promise<Entry | undefined> {
-    const deadline = this.#ring.newDeadline();
+    let deadline = this.#ring.newDeadline();
     for (;;) {
       const result = await this.#attempt({ givesWay: false });
       if (result !== CONFLICT) return result;
@@ -70,6 +72,7 @@ export class Update {
       if (this.#place) this.#goToBack();
       await this.#ring.pause(afterConflicts(this.#attempts), this.#options.signal);
       await this.#turn();
+      deadline += this.#place?.fruitfulWait ?? 0;
     }
     const message = `Other writers changed the key in all ${this.#attempts} attempts. Nothing was written.`;
     throw new KvUnavailableError(message);

@@ -13,6 +13,8 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
     private KeyQueues.Place? _place;
     private bool _isChanging;
     private int _writes;
+    private bool _hasLostInTurn;
+    private TimeSpan _excused;
 
     public async Task<KvEntry?> RunAsync(CancellationToken cancellationToken)
     {
@@ -45,17 +47,22 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
     }
 
     private Task<KvEntry?> RepeatAsync(Func<Task<(bool, KvEntry?)>> attempt, CancellationToken cancellationToken) =>
-        new ConflictRetry(ring.Clock, ring.Timeouts.Call, "the key") { Made = _writes }
+        new ConflictRetry(ring.Clock, ring.Timeouts.Call, "the key") { Made = _writes, Excused = () => _excused }
             .RunAsync(attempt, cancellationToken);
 
     private async Task<(bool IsApplied, KvEntry? Written)> TryInTurnAsync(
         KeyQueues.Place place, CancellationToken cancellationToken)
     {
         await place.WaitAsync(cancellationToken).ConfigureAwait(false);
+        if (_hasLostInTurn)
+            _excused += place.FruitfulWait();
         try
         {
             if (await TryOnceAsync(givesWay: false, cancellationToken).ConfigureAwait(false) is (true, var written))
+            {
+                place.NoteSuccess();
                 return (true, written);
+            }
         }
         // What the user's function throws says nothing of the other updates.
         catch (KvUnavailableException e) when (!_isChanging)
@@ -65,6 +72,7 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
         }
 
         // To the back, since a quicker update may win where this one keeps losing.
+        _hasLostInTurn = true;
         _place = ring.UpdateQueues.Join(key);
         place.Dispose();
         return (false, null);

@@ -59,6 +59,19 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
             throw new KvUnavailableException($"An earlier {_queues._call} failed. {earlier.Message}", earlier);
         }
 
+        public void NoteSuccess()
+        {
+            lock (_queues._gate)
+                _line.AdvancedAt = _queues._clock.Now;
+        }
+
+        /// <summary>The time until another call last succeeded. A queue that advances is long, but not stuck.</summary>
+        public TimeSpan FruitfulWait()
+        {
+            lock (_queues._gate)
+                return _line.AdvancedAt > _joinedAt ? _line.AdvancedAt - _joinedAt : TimeSpan.Zero;
+        }
+
         /// <summary>Only for the call whose turn it is.</summary>
         /// <returns>The standing that an earlier call has left behind, or else its own, now the queue's.</returns>
         public T Inherit<T>(T own) where T : class
@@ -124,5 +137,7 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
         public bool HasReachedRing { get; set; }
 
         public object? Standing { get; set; }
+
+        public TimeSpan AdvancedAt { get; set; } = TimeSpan.MinValue;
     }
 }

@@ -130,6 +130,32 @@ public sealed class KeyQueueTests : IDisposable
     }
 
     [Fact]
+    public async Task A_wait_in_a_queue_that_advances_uses_up_no_time()
+    {
+        var first = await TakeTurn();
+        Task[] others = [Enqueue(InTurn(TakeHalfATimeout)), Enqueue(InTurn(TakeHalfATimeout))];
+
+        _goOn.SetResult(InTurn(InTurn(() => "first")));
+        await Task.WhenAll(others);
+
+        await Eventually.Holds(
+            () =>
+            {
+                _time.Advance(TimeSpan.FromMilliseconds(1));
+                return first.IsCompleted;
+            },
+            "the end of the first update");
+        await first;
+        Assert.Equal(["other", "other", "first"], Written);
+
+        string TakeHalfATimeout()
+        {
+            _time.Advance(Clients.Patience / 2);
+            return "other";
+        }
+    }
+
+    [Fact]
     public async Task An_update_within_a_function_does_not_wait_for_it()
     {
         var first = await TakeTurn();

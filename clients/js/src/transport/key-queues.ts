@@ -8,6 +8,8 @@ interface Line {
   /** Whether the ring has answered one of its calls. */
   hasReachedRing: boolean;
   standing?: unknown;
+  /** When one of its calls last succeeded. */
+  advancedAt?: number;
 }
 
 /**
@@ -53,6 +55,15 @@ export class Place implements Disposable {
     if (!cause) return;
     const { message, status, code, retryAfter } = cause;
     throw new KvUnavailableError(`An earlier ${this.#call} failed. ${message}`, { status, code, retryAfter, cause });
+  }
+
+  /** The time from joining to the last success of another call. A queue that advances is long, but not stuck. */
+  get fruitfulWait(): number {
+    return Math.max(0, (this.line.advancedAt ?? 0) - this.#joinedAt);
+  }
+
+  noteSuccess(): void {
+    this.line.advancedAt = performance.now();
   }
 
   /** Returns the standing that an earlier call has left behind, or else makes `own` that of the queue. */

@@ -104,6 +104,17 @@ test('an update that loses goes to the back', async () => {
   expect(written()).toEqual(['second', 'first']);
 });
 
+test('a wait in a queue that advances uses up no time', async () => {
+  const { first, enqueue, goOn, written } = await withTurnTaken();
+  const second = await enqueue(inTurn(() => {
+    letATimeoutPass();
+    return 'second';
+  }));
+  goOn(inTurn(inTurn(() => 'first')));
+  await Promise.all([first, second.call]);
+  expect(written()).toEqual(['second', 'first']);
+});
+
 test('an update whose conflicts use up its time fails no other', async () => {
   const { first, enqueue, goOn } = await withTurnTaken();
   const second = await enqueue(() => 'second');

@@ -12,6 +12,7 @@ from support.styles import PATIENCE, PATIENT, eventually, running_loop
 
 import akka_kv.asyncio
 from akka_kv import Kv, RefusedError, UnavailableError
+from akka_kv._clock import monotonic
 from akka_kv._transport.key_queues import Place
 
 
@@ -127,6 +128,19 @@ def test_an_update_that_loses_goes_to_the_back(turn):
     turn.go_on(lambda _: "late")
     second.result(PATIENCE)
     turn.go_on(lambda _: "first")
+    turn.first.result(PATIENCE)
+    assert turn.written == ["second", "first"]
+
+
+def test_a_wait_in_a_queue_that_advances_uses_up_no_time(turn, monkeypatch):
+    def take_long(_):
+        let_a_timeout_pass(turn.queues)
+        monkeypatch.setattr("akka_kv._calls.update.monotonic", lambda: monotonic() + turn.queues.timeout)
+        return "second"
+
+    turn.enqueue(after_a_conflict(take_long))
+    for value in ("late", "late", "first"):
+        turn.go_on(lambda _, value=value: value)
     turn.first.result(PATIENCE)
     assert turn.written == ["second", "first"]
 

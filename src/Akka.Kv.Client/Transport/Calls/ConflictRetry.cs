@@ -10,6 +10,9 @@ internal sealed class ConflictRetry(Clock clock, TimeSpan timeout, string subjec
 
     public int? MaxAttempts { get; init; }
 
+    /// <summary>The time so far that does not count towards the timeout.</summary>
+    public Func<TimeSpan> Excused { get; init; } = () => TimeSpan.Zero;
+
     /// <param name="attempt">Is not done after a conflict. Its exceptions end the call.</param>
     /// <exception cref="KvUnavailableException">The time or the attempts are used up.</exception>
     public async Task<T> RunAsync<T>(Func<Task<(bool IsDone, T Result)>> attempt, CancellationToken cancellationToken)
@@ -20,7 +23,7 @@ internal sealed class ConflictRetry(Clock clock, TimeSpan timeout, string subjec
             var (isDone, result) = await attempt().ConfigureAwait(false);
             if (isDone)
                 return result;
-            if (clock.Now >= until || attempts >= MaxAttempts)
+            if (clock.Now - Excused() >= until || attempts >= MaxAttempts)
             {
                 var all = attempts == 1 ? "the only attempt" : $"each of {attempts} attempts";
                 throw new KvUnavailableException($"Other writers changed {subject} during {all}. Nothing was written.");

@@ -60,6 +60,7 @@ class Update:
             self._place.join()
             await self._place.wait((self._ring.closed,))
             entry = await self._repeat(takes_turns=True)
+            self._place.note_success()
             # Not in a `finally`, where the exception of a signal handler would leave the turn taken for ever.
             self._leave()
             return entry
@@ -84,6 +85,7 @@ class Update:
             await self._ring.pause(after_conflicts(self._attempts))
             if takes_turns:
                 await self._place.wait((self._ring.closed,))
+                deadline += self._place.fruitful_wait()
         return result
 
     async def _attempt(self, gives_way: bool = False) -> Entry | _Conflict | None:

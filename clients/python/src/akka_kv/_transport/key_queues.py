@@ -15,6 +15,7 @@ class _Line:
         self.places: OrderedDict[Place, None] = OrderedDict()
         self.has_reached_ring = Signal()
         self.standing: Any = None
+        self.advanced_at = -math.inf
 
     @property
     def first(self) -> "Place | None":
@@ -72,6 +73,15 @@ class Place:
             await self._queues.runtime.wait(self._end_expired_turn(), self._turn, *signals)
         if self._failure:
             raise restate(UnavailableError, f"An earlier {self._queues.call} failed.", self._failure)
+
+    def note_success(self) -> None:
+        if line := self._queues.lines.get(self._key):
+            line.advanced_at = monotonic()
+
+    def fruitful_wait(self) -> float:
+        """The time from `join` to the last success of another call. A queue that advances is long, but not stuck."""
+        line = self._queues.lines.get(self._key)
+        return max(0.0, line.advanced_at - self._joined_at) if line else 0.0
 
     def inherit(self, own: T) -> T:
         """Returns the standing that an earlier call has left behind, or else makes `own` that of the queue."""
