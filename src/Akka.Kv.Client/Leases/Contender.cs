@@ -83,10 +83,17 @@ internal sealed class Contender : IAsyncDisposable
         var withdrawal = _lease is null ? WithdrawAsync() : Task.CompletedTask;
         if (!_waits && _lease is not null)
             KeptPositions.Forget(_ring, _record.Key);
-        var hasWon = _lease is not null;
-        var ended = _place?.Leave(hasWon) as QueuePosition ?? (hasWon ? _position : null);
-        var leaving = ended?.LeaveAsync() ?? Task.CompletedTask;
+        var leaving = LeaveQueue()?.LeaveAsync() ?? Task.CompletedTask;
         await Task.WhenAll(withdrawal, leaving).EndsWithinAsync(WithdrawalTimeout).ConfigureAwait(false);
+    }
+
+    /// <returns>The position if it ends here.</returns>
+    private QueuePosition? LeaveQueue()
+    {
+        if (_place is null)
+            return _lease is null ? null : _position;
+        var heirWait = _lease is null ? null : _position.Win(new(_lease.FencingToken));
+        return _place.Leave(hasWon: _lease is not null, heirWait) as QueuePosition;
     }
 
     private async Task<bool> MustGiveWayAsync(CancellationToken cancellationToken)

@@ -50,6 +50,16 @@ internal sealed class QueuePosition(Ring ring, string key, string owner)
             _history = _history.Saw(ahead, ring.Clock.Now);
     }
 
+    /// <returns>How long the next waiter must have waited to keep the note; null if none is due.</returns>
+    public TimeSpan? Win(KvVersion version)
+    {
+        lock (_gate)
+        {
+            _history = _history.Won(version);
+            return _history.Entitlement is null ? null : WaitHistory.Beat;
+        }
+    }
+
     /// <summary>The contender still wants the lease. A note that it is due is written in the background.</summary>
     public void Keep()
     {

@@ -40,5 +40,8 @@ internal sealed record WaitHistory
             : this with { Ahead = ahead.Value, PassedOver = PassedOver + 1 };
     }
 
+    /// <summary>Behind those who wait already.</summary>
+    public WaitHistory Won(KvVersion version) => this with { Since = version };
+
     public WaitHistory Asked(TimeSpan now) => this with { AskedAt = now, Absence = now - AskedAt };
 }

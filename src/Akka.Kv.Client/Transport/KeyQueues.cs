@@ -95,8 +95,9 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
         }
 
         /// <summary>A first call that gives up passes its turn to the newest: the oldest may have no time.</summary>
-        /// <returns>The queue's standing if that ends here: with a call that has won, or with the last one.</returns>
-        public object? Leave(bool hasWon)
+        /// <param name="heirWait">How long the next call must have waited to inherit a winner's standing.</param>
+        /// <returns>The queue's standing if that ends here: with the last call, or a winner without an heir.</returns>
+        public object? Leave(bool hasWon, TimeSpan? heirWait = null)
         {
             lock (_queues._gate)
             {
@@ -107,7 +108,8 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
                 }
 
                 Dispose();
-                if (!hasWon && _line.Places.Count > 0)
+                if (_line.Places.First?.Value is { } next
+                    && (!hasWon || _queues._clock.Now - next._joinedAt >= heirWait))
                     return null;
                 var standing = _line.Standing;
                 _line.Standing = null;

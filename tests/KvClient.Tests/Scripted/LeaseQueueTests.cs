@@ -61,6 +61,26 @@ public sealed class LeaseQueueTests
     }
 
     [Fact]
+    public async Task A_waiter_that_wins_leaves_its_note_to_one_that_has_waited_too_but_behind_other_clients()
+    {
+        using var rivals = new Rivals();
+        using var kv = Clients.Of(rivals.Node);
+        using var end = new CancellationTokenSource();
+        var first = kv.AcquireLeaseAsync("lease", cancellationToken: end.Token);
+        Task<KvLease>[] rest = [kv.AcquireLeaseAsync("lease"), kv.AcquireLeaseAsync("lease")];
+        await Eventually.Holds(() => rivals.Notes.Count > 1, "a wait of over a beat");
+
+        rivals.Release();
+        await end.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
+        await using var lease = await rest[1].WaitAsync(Clients.Patience);
+
+        await Eventually.Holds(() => rivals.Notes.Distinct().Count() > 1, "a new note");
+        Assert.Equal($"{rivals.Notes[0][..^16]}{lease.FencingToken:x16}", rivals.Notes[^1]);
+        Assert.DoesNotContain("", rivals.Notes);
+    }
+
+    [Fact]
     public async Task A_waiter_that_gives_up_passes_its_turn_to_the_newest()
     {
         using var rivals = new Rivals();

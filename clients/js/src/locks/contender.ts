@@ -17,6 +17,8 @@ import { type LockOptions, timingOf } from './timing.js';
 const WITHDRAWAL_TIMEOUT = 1000;
 /** Short, since a node that hangs is noticed only when a long poll is overdue. */
 const POLL_WAIT = 5000;
+/** For how long a waiter's look for a note serves the waiters behind it. Notes are not written more often. */
+const LOOK_VALIDITY = NOTE_INTERVAL / 2;
 
 /** One acquisition. Disposing of it takes back what it wrote, except for a lock that it has handed out. */
 export class Contender implements AsyncDisposable {
@@ -26,6 +28,8 @@ export class Contender implements AsyncDisposable {
   #position: QueuePosition;
   #place?: Place;
   #lock?: Lock;
+  #looksFrom = -Infinity;
+  #heirWait?: number;
   /** The key has no value, but its last holder may still be at work. No event tells of the end of that. */
   #hasMetEarlyExpiry = false;
 
@@ -38,8 +42,7 @@ export class Contender implements AsyncDisposable {
   }
 
   async tryAcquire(): Promise<Lock | undefined> {
-    // A late write of this contender may have the key, which is then of no use to the next in line.
-    if (!this.#record.mayExist && (await this.#position.mustGiveWay(this.#signal))) return undefined;
+    if (await this.#mustGiveWay()) return undefined;
     const claim = await this.#record.claim(this.#signal).catch((error: unknown) => {
       if (!isEarlyExpiry(error)) throw error;
     });
@@ -47,7 +50,10 @@ export class Contender implements AsyncDisposable {
     this.#signal?.throwIfAborted();
     this.#ring.closed.throwIfAborted();
     if (claim instanceof Entry) this.#position.saw(claim);
-    else if (claim) this.#lock = new Lock(this.#record, claim, [this.#ring.closed, this.#ring.leaving]);
+    else if (claim) {
+      this.#heirWait = this.#position.win(claim.version);
+      this.#lock = new Lock(this.#record, claim, [this.#ring.closed, this.#ring.leaving]);
+    }
     return this.#lock;
   }
 
@@ -56,6 +62,7 @@ export class Contender implements AsyncDisposable {
     const place = (this.#place = this.#ring.lockQueues.join(this.#record.key));
     await place.wait(this.#signal, this.#ring.closed);
     this.#position = place.inherit(this.#position);
+    this.#looksFrom = (place.line.lookedAt ?? -Infinity) + LOOK_VALIDITY;
     // The waiter before this one has usually just taken the key, so a try would only delay its release.
     let lock = await (place.line.hasReachedRing ? this.#tryWhenClaimable() : this.#tryFirst(place));
     while (!lock) {
@@ -67,9 +74,17 @@ export class Contender implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    const ended = this.#place?.leave(this.#lock !== undefined);
+    const ended = this.#place?.leave(this.#lock !== undefined, this.#heirWait);
     if (ended instanceof QueuePosition) await ended.leave(WITHDRAWAL_TIMEOUT).catch(logFailure);
     if (!this.#lock) await this.#record.remove(WITHDRAWAL_TIMEOUT).catch(logFailure);
+  }
+
+  async #mustGiveWay(): Promise<boolean> {
+    // A late write of this contender may have the key, which is then of no use to the next in line.
+    if (this.#record.mayExist || performance.now() < this.#looksFrom) return false;
+    const must = await this.#position.mustGiveWay(this.#signal);
+    if (this.#place && !must) this.#place.line.lookedAt = performance.now();
+    return must;
   }
 
   /** It fails as any call does, so that a wrong URL is noticed. */

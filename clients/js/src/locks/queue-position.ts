@@ -36,6 +36,12 @@ export class QueuePosition {
     return this.#passedOver >= 2;
   }
 
+  /** Goes behind those who wait already. Returns how long the next waiter must have waited to keep the note. */
+  win(version: string): number {
+    this.#since = version;
+    return this.#written ? NOTE_INTERVAL : Infinity;
+  }
+
   /** @param ahead The entry of a holder, or of the next in line. Each turn has a value of its own. */
   saw(ahead: Entry): void {
     const value = lenientText(ahead);

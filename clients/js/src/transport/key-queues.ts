@@ -10,6 +10,8 @@ interface Line {
   standing?: unknown;
   /** When one of its calls last succeeded. */
   advancedAt?: number;
+  /** When one of its calls last found that no other client goes first. */
+  lookedAt?: number;
 }
 
 /**
@@ -80,14 +82,16 @@ export class Place implements Disposable {
   }
 
   /**
-   * Leaves, and returns the queue's standing if that ends here: with a call that has won, or with the last one. A first
-   * call that gives up passes its turn to the newest, since the oldest may have no time left to use it.
+   * Leaves, and returns the queue's standing if that ends here. It ends with the last call, and with one that has won,
+   * unless the next has waited for `heirWait`. A first call that gives up passes its turn to the newest, since the
+   * oldest may have no time left to use it.
    */
-  leave(hasWon: boolean): unknown {
+  leave(hasWon: boolean, heirWait = Infinity): unknown {
     const heir = this.line.first === this && !hasWon ? [...this.line.places].findLast((place) => place !== this) : null;
     if (heir) heir.#beginTurn();
     this[Symbol.dispose]();
-    if (!hasWon && this.line.places.size > 0) return undefined;
+    const [next] = this.line.places;
+    if (next && (!hasWon || performance.now() - next.#joinedAt >= heirWait)) return undefined;
     const { standing } = this.line;
     this.line.standing = undefined;
     return standing;

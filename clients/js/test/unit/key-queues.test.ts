@@ -76,6 +76,16 @@ test('a standing passes to the newest until a call wins, or the last one leaves'
   expect(third.leave(false)).toBe('second');
 });
 
+test('a winner leaves its standing only to a call that has waited long enough', () => {
+  const queues = new KeyQueues('call');
+  const [first, second] = [queues.join('a'), queues.join('a')];
+  letATimeoutPass();
+  const recent = queues.join('a');
+  expect([first.inherit('first'), first.leave(true, PATIENT.timeout)]).toEqual(['first', undefined]);
+  expect([second.inherit('second'), second.leave(true, PATIENT.timeout)]).toEqual(['first', 'first']);
+  expect(recent.inherit('recent')).toBe('recent');
+});
+
 test('updates wait in order, and neither for an aborted one nor for another key', async () => {
   const { kv, first, enqueue, goOn, written } = await withTurnTaken();
   const controller = new AbortController();
@@ -218,6 +228,36 @@ test('a waiter that gives up leaves its note to the next, and the last removes i
     await expect(call).rejects.toBe('enough');
   }
   expect([notes.filter((note) => note === 'removed').length, new Set(notes).size]).toEqual([1, 2]);
+});
+
+test('a waiter that wins leaves its note to one that has waited too, but behind other clients', async () => {
+  const notes: string[] = [];
+  let turn = 0;
+  let isGranted = false;
+  const replyTo = ({ method, url = '', body }: Received): Reply => {
+    if (url.includes('next-in-line')) {
+      if (method === 'GET') return problem(404, 'not-found');
+      notes.push(body || 'removed');
+      return answer(body ? 201 : 202);
+    }
+    if (notes.length > 0 && !isGranted) {
+      isGranted = method !== 'GET';
+      return isGranted ? answer(201, '', { etag: '"0000000000000abc"' }) : problem(404, 'not-found');
+    }
+    if (method !== 'GET') return conflict;
+    return isGranted && url.includes('seen=') ? answer(304) : answer(200, `rival ${++turn}`);
+  };
+  const node = await fakeNode((response, request) => replyTo(request)(response, request));
+  using kv = new Kv({ urls: node.url, ...PATIENT });
+  const controller = new AbortController();
+  const [first, second] = [kv.lock('a', { ttl: 3_600_000 }), kv.lock('a', { signal: controller.signal })];
+  letATimeoutPass();
+
+  await first;
+  await expect.poll(() => new Set(notes).size).toBeGreaterThan(1);
+  expect(notes.at(-1)).toBe(`${notes[0]?.slice(0, -16)}0000000000000abc`);
+  controller.abort('enough');
+  await expect(second).rejects.toBe('enough');
 });
 
 test('when the waiter that contends is aborted, the next takes over, and survives an outage', async () => {

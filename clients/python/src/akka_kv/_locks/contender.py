@@ -1,3 +1,4 @@
+import math
 from collections.abc import Awaitable
 
 from .._calls import entity
@@ -16,6 +17,8 @@ from .record import Grant, Record
 WITHDRAWAL_TIMEOUT = 1.0
 # Short, since a node that hangs is noticed only when a long poll is overdue.
 _POLL_WAIT = 5.0
+# For how long a waiter's look for a note serves the waiters behind it. Notes are not written more often.
+_LOOK_VALIDITY = NOTE_INTERVAL / 2
 
 
 class Contender:
@@ -29,6 +32,8 @@ class Contender:
         self._stops = (ring.closed, stop)
         self._position = QueuePosition(ring, record.key, owner)
         self._ended_position: QueuePosition | None = None
+        self._place: Place | None = None
+        self._looks_from = -math.inf
         # The key has no value, but its last holder may still be at work. No event tells of the end of that.
         self._has_met_early_expiry = False
 
@@ -36,11 +41,11 @@ class Contender:
         """A waiter contends only after the client's earlier waiters. One that gives up leaves it its position."""
         if not waits:
             return await self._try()
-        place = Place(self._ring.lock_queues, self._record.key)
+        place = self._place = Place(self._ring.lock_queues, self._record.key)
         try:
             grant = await self._wait_in(place)
             # Not in a `finally`, where the exception of a signal handler would leave the turn taken for ever.
-            self._ended_position = place.end_wait(has_won=True)
+            self._ended_position = place.end_wait(has_won=True, heir_wait=self._position.win(grant.version))
             return grant
         except BaseException:
             self._ended_position = place.end_wait(has_won=False)
@@ -57,6 +62,7 @@ class Contender:
             self.has_tried.set()
             await place.wait(self._stops)
         self._position = place.inherit(self._position)
+        self._looks_from = place.looked_at + _LOOK_VALIDITY
         if has_reached_ring.is_set:
             # The waiter before this one has usually just taken the key, so a try would only delay its release.
             grant = await self._try_when_claimable()
@@ -86,9 +92,17 @@ class Contender:
             log.info("The wait for the lock %r goes on. %s", self._record.key, error)
             return None
 
-    async def _try(self) -> Grant | None:
+    async def _must_give_way(self) -> bool:
         # A late write of this contender may have the key, which is then of no use to the next in line.
-        if not self._record.may_exist and await self._position.must_give_way(self._stops):
+        if self._record.may_exist or monotonic() < self._looks_from:
+            return False
+        must = await self._position.must_give_way(self._stops)
+        if self._place and not must:
+            self._place.note_look()
+        return must
+
+    async def _try(self) -> Grant | None:
+        if await self._must_give_way():
             return None
         self._has_met_early_expiry = False
         try:

@@ -1,3 +1,4 @@
+import math
 import re
 import secrets
 
@@ -41,6 +42,11 @@ class QueuePosition:
     @property
     def _has_room(self) -> bool:
         return len(self._key.encode()) <= MAX_KEY_BYTES
+
+    def win(self, version: str) -> float:
+        """Goes behind those who wait already. Returns how long the next waiter must have waited to keep the note."""
+        self._since = version
+        return NOTE_INTERVAL if self._written else math.inf
 
     def saw(self, ahead: Entry) -> None:
         """`ahead` is the entry of a holder, or of the next in line. Each turn has a value of its own."""

@@ -16,6 +16,7 @@ class _Line:
         self.has_reached_ring = Signal()
         self.standing: Any = None
         self.advanced_at = -math.inf
+        self.looked_at = -math.inf
 
     @property
     def first(self) -> "Place | None":
@@ -83,6 +84,16 @@ class Place:
         line = self._queues.lines.get(self._key)
         return max(0.0, line.advanced_at - self._joined_at) if line else 0.0
 
+    @property
+    def looked_at(self) -> float:
+        """When a call of the queue last found that no other client goes first."""
+        line = self._queues.lines.get(self._key)
+        return line.looked_at if line else -math.inf
+
+    def note_look(self) -> None:
+        if line := self._queues.lines.get(self._key):
+            line.looked_at = monotonic()
+
     def inherit(self, own: T) -> T:
         """Returns the standing that an earlier call has left behind, or else makes `own` that of the queue."""
         with self._queues.mutex:
@@ -110,17 +121,18 @@ class Place:
                         other._failure = error
                         other._turn.set()
 
-    def end_wait(self, has_won: bool) -> Any:
-        """Leaves, and returns the queue's standing if that ends here: with a call that has won, or with the last one.
+    def end_wait(self, has_won: bool, heir_wait: float = math.inf) -> Any:
+        """Leaves, and returns the queue's standing if that ends here.
 
-        A first call that gives up passes its turn to the newest, since the oldest may have no time left to use it.
+        It ends with the last call, and with one that has won, unless the next has waited for `heir_wait`. A first call
+        that gives up passes its turn to the newest, since the oldest may have no time left to use it.
         """
         with self._queues.mutex:
             line = self._queues.lines.get(self._key) or _Line()
             if line.first is self and not has_won:
                 line.places.move_to_end(next(reversed(line.places)), last=False)
             self.leave()
-            if line.places and not has_won:
+            if line.first and (not has_won or monotonic() - line.first._joined_at >= heir_wait):
                 return None
             ended, line.standing = line.standing, None
             return ended

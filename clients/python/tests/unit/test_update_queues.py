@@ -1,4 +1,4 @@
-"""A client's updates of one key, and its waiters for one lock, take turns."""
+"""A client's updates of one key take turns."""
 
 import asyncio
 import itertools
@@ -15,11 +15,7 @@ from akka_kv import Kv, RefusedError, UnavailableError
 from akka_kv._clock import monotonic
 from akka_kv._transport.key_queues import Place
 
-
-def be_down(exchange):
-    """No call has time for the pause, so it fails at once."""
-    body = {"type": "urn:akka-kv:problem:not-enough-replicas", "status": 504, "outcome": "not-applied"}
-    exchange.answer(504, body, {"Retry-After": 3600})
+from .queues import be_down, count_of, let_a_timeout_pass
 
 
 def refuse_late_values(server):
@@ -44,17 +40,6 @@ def refuse_late_values(server):
 def after_a_conflict(function):
     calls = itertools.count()
     return lambda entry: function(entry) if next(calls) else "late"
-
-
-def count_of(queues):
-    with queues.mutex:
-        return sum(len(line.places) for line in queues.lines.values())
-
-
-def let_a_timeout_pass(queues):
-    for line in queues.lines.values():
-        for place in line.places:
-            place._joined_at -= queues.timeout
 
 
 class TakenTurn:
@@ -281,78 +266,3 @@ def test_green_threads_take_turns(server, library):
     written = refuse_late_values(server)
     output_of(source, server.url, library)
     assert written == ["first", "second"]
-
-
-def test_an_outage_from_the_start_fails_only_the_waiters_that_have_waited_a_whole_timeout(server, begin):
-    with Kv(server.url, **PATIENT) as kv:
-        queues = kv._ring().lock_queues
-        calls = [begin(kv.lock("l").acquire, timeout=0.001) for _ in range(3)]
-        eventually(lambda: count_of(queues) == 3)
-        let_a_timeout_pass(queues)
-        recent = begin(kv.lock("l", ttl=3600).acquire)
-        eventually(lambda: count_of(queues) == 4)
-        reading = server.next()
-        server.keep_entries()
-        be_down(reading)
-        assert all(isinstance(call.exception(PATIENCE), UnavailableError) for call in calls)
-        assert recent.result(PATIENCE)
-
-
-def test_a_standing_passes_to_the_newest_until_a_call_wins_or_the_last_one_leaves(server):
-    with Kv(server.url) as kv:
-        first, second, third, fourth = places = [Place(kv._ring().lock_queues, "l") for _ in range(4)]
-        for place in places:
-            place.join()
-        assert (first.inherit("first"), first.end_wait(has_won=False)) == ("first", None)
-        assert (fourth.inherit("fourth"), fourth.end_wait(has_won=True)) == ("first", "first")
-        assert (second.inherit("second"), second.end_wait(has_won=False)) == ("second", None)
-        assert third.end_wait(has_won=False) == "second"
-
-
-def test_a_waiter_that_gives_up_leaves_its_note_to_the_next_and_the_last_removes_it(server):
-    notes, turns = [], itertools.count()
-
-    def script(exchange):
-        if "next-in-line" in exchange.path and exchange.command == "GET":
-            exchange.refuse(404, "not-found")
-        elif "next-in-line" in exchange.path:
-            notes.append(exchange.body or "removed")
-            exchange.answer(201 if exchange.body else 202)
-        elif exchange.command != "GET":
-            exchange.refuse(412, "precondition-failed")
-        # Only the first waiter is passed over.
-        elif (turn := min(next(turns), 4)) == 4 and "seen=" in exchange.path:
-            exchange.answer(304)
-        else:
-            exchange.answer(200, b"rival %d" % turn)
-
-    async def give_up_after(waiter, count):
-        await asyncio.to_thread(eventually, lambda: len(notes) >= count)
-        waiter.cancel()
-        await asyncio.wait([waiter])
-
-    async def main():
-        async with akka_kv.asyncio.Kv(server.url, **PATIENT) as kv:
-            first, second = (asyncio.create_task(kv.lock("l").acquire()) for _ in range(2))
-            await give_up_after(first, 1)
-            await give_up_after(second, len(notes) + 2)
-
-    server.script = script
-    asyncio.run(main())
-    assert (notes.count("removed"), len(set(notes))) == (1, 2)
-
-
-def test_a_waiter_behind_another_sends_nothing_and_keeps_its_own_timeout(connect, server, begin):
-    kv = connect(server.url)
-    first = begin(kv.lock("l", ttl=3600).acquire)
-    server.next().refuse(404, "not-found")
-    server.next("PUT").refuse(412, "precondition-failed")
-    server.next().answer(200, b"rival")
-    reading = server.next()
-
-    assert not kv.lock("l").acquire(timeout=0.05)
-    assert len(server.seen) == 4
-
-    server.keep_entries()
-    reading.refuse(404, "not-found")
-    assert first.result(PATIENCE)
