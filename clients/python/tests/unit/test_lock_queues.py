@@ -100,7 +100,7 @@ def test_a_waiter_does_not_look_for_a_note_if_the_one_before_it_has_just_done_so
         eventually(lambda: count_of(kv._ring().lock_queues) == 3)
         look = server.next()
         server.keep_entries()
-        healthy, paths = server.script, []
+        healthy, paths = server.script, [look.path]
 
         def script(exchange):
             paths.append(exchange.path)
@@ -110,7 +110,7 @@ def test_a_waiter_does_not_look_for_a_note_if_the_one_before_it_has_just_done_so
         look.refuse(404, "not-found")
         for call in calls:
             call.result(PATIENCE)
-    assert [path for path in (look.path, *paths) if "next-in-line" in path] == [look.path]
+    assert [path for path in paths if "next-in-line" in path] == paths[:1]
 
 
 def test_a_waiter_that_gives_up_leaves_its_note_to_the_next_and_the_last_removes_it(server):
