@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import * as entity from './entity.js';
-import type { Entry, Value } from './entry.js';
+import { Entry, type Value } from './entry.js';
 import { KvConflictError, KvUnavailableError } from './errors.js';
 import type { Expiry } from './operations.js';
 import type { CallOptions } from './options.js';
@@ -79,7 +79,9 @@ export class Update {
   }
 
   async #attempt({ givesWay }: { givesWay: boolean }): Promise<Entry | undefined | typeof CONFLICT> {
-    const current = await this.#send(entity.get(this.#key));
+    // With a read in each turn, a queue could drain more slowly than the same updates run without one.
+    const sighting = this.#place?.sighting;
+    const current = sighting ? sighting.entry : await this.#send(entity.get(this.#key));
     const value = await this.#change(current);
     if (value === undefined || (value === null && !current)) return current;
     // A newcomer that wrote ahead of a queue could starve it.
@@ -91,8 +93,7 @@ export class Update {
     const options = { ...unchanged, ttl, keepExpiry: !ttl };
     try {
       if (value !== null) return await this.#send(entity.put(this.#key, value, options));
-      await this.#send(entity.remove(this.#key, unchanged));
-      return undefined;
+      return await this.#send(entity.remove(this.#key, unchanged));
     } catch (error) {
       if (error instanceof KvConflictError) return CONFLICT;
       throw error;
@@ -108,10 +109,15 @@ export class Update {
     return await inTurn.run(true, updater, current);
   }
 
-  /** Only the ring's errors concern the other updates, and not those of the updater. */
-  async #send<T>(request: Request<T>): Promise<T> {
+  /** The other updates learn of the key's state, or of the ring's error, but not of the updater's. */
+  async #send(request: Request<Entry | undefined> | Request<void>): Promise<Entry | undefined> {
+    this.#place?.share(undefined);
+    const askedAt = performance.now();
     try {
-      return await this.#ring.send(request, { signal: this.#options.signal });
+      const result = await this.#ring.send<unknown>(request, { signal: this.#options.signal });
+      const entry = result instanceof Entry ? result : undefined;
+      this.#place?.share({ entry, askedAt });
+      return entry;
     } catch (error) {
       this.#place?.failOthers(error, this.#ring.settings.timeout);
       throw error;

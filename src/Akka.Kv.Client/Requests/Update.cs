@@ -81,8 +81,7 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
     private async Task<(bool IsApplied, KvEntry? Written)> TryOnceAsync(
         bool givesWay, CancellationToken cancellationToken)
     {
-        // Each request has its whole time. One that the update's deadline cut short would have no outcome.
-        var current = await _requests.GetAsync(key, ring.NewDeadline(), cancellationToken).ConfigureAwait(false);
+        var current = await ReadAsync(cancellationToken).ConfigureAwait(false);
         var value = Change(current);
         if (value is null && current is null)
             return (true, null);
@@ -90,10 +89,27 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
         if (givesWay && ring.UpdateQueues.Has(key))
             return (false, null);
         _writes++;
-        if (value is null)
-            return (await TryDeleteAsync(current!, cancellationToken).ConfigureAwait(false), null);
-        var written = await TryPutAsync(current, value, cancellationToken).ConfigureAwait(false);
-        return (written is not null, written);
+        _place?.Share(null);
+        var askedAt = ring.Clock.Now;
+        var written = value is null ? null : await TryPutAsync(current, value, cancellationToken).ConfigureAwait(false);
+        var isApplied = value is null
+            ? await TryDeleteAsync(current!, cancellationToken).ConfigureAwait(false)
+            : written is not null;
+        if (isApplied)
+            _place?.Share(new(written, askedAt));
+        return (isApplied, written);
+    }
+
+    /// <summary>With a read in each turn, a queue could drain more slowly than its updates run without one.</summary>
+    private async Task<KvEntry?> ReadAsync(CancellationToken cancellationToken)
+    {
+        if (_place?.LastSighting() is { } sighting)
+            return sighting.Entry;
+        var askedAt = ring.Clock.Now;
+        // Each request has its whole time. One that the update's deadline cut short would have no outcome.
+        var current = await _requests.GetAsync(key, ring.NewDeadline(), cancellationToken).ConfigureAwait(false);
+        _place?.Share(new(current, askedAt));
+        return current;
     }
 
     /// <summary>A function that outlasts the timeout loses its turn, since it may be waiting for a later one.</summary>

@@ -72,6 +72,20 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
                 return _line.AdvancedAt > _joinedAt ? _line.AdvancedAt - _joinedAt : TimeSpan.Zero;
         }
 
+        /// <summary>The queue's last one, if it was asked for after this call joined: as good as a read.</summary>
+        public Sighting? LastSighting()
+        {
+            lock (_queues._gate)
+                return _line.Sighting?.AskedAt > _joinedAt ? _line.Sighting.Copy() : null;
+        }
+
+        public void Share(Sighting? sighting)
+        {
+            var copy = sighting?.Copy();
+            lock (_queues._gate)
+                _line.Sighting = copy;
+        }
+
         /// <summary>Only for the call whose turn it is.</summary>
         /// <returns>The standing that an earlier call has left behind, or else its own, now the queue's.</returns>
         public T Inherit<T>(T own) where T : class
@@ -132,6 +146,14 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
         }
     }
 
+    /// <summary>The state that the key had at some moment after <paramref name="AskedAt"/>.</summary>
+    public sealed record Sighting(KvEntry? Entry, TimeSpan AskedAt)
+    {
+        /// <summary>Whoever gets an entry may change its bytes.</summary>
+        public Sighting Copy() =>
+            Entry is null ? this : new(new(Entry.Key, [.. Entry.Value], Entry.Version, Entry.ExpiresAt), AskedAt);
+    }
+
     private sealed class Line
     {
         public LinkedList<Place> Places { get; } = [];
@@ -139,6 +161,8 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
         public bool HasReachedRing { get; set; }
 
         public object? Standing { get; set; }
+
+        public Sighting? Sighting { get; set; }
 
         public TimeSpan AdvancedAt { get; set; } = TimeSpan.MinValue;
     }

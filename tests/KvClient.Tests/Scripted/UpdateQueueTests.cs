@@ -52,6 +52,24 @@ public sealed class UpdateQueueTests : IDisposable
         Assert.Equal(["other", "first", "second", "third"], Written);
     }
 
+    [Theory]
+    [InlineData(1, "first", "after first")]
+    [InlineData(0, "first", "after old")]
+    [InlineData(1, "late", "after old")]
+    public async Task An_update_starts_from_what_the_one_before_has_written_since_it_joined(
+        int milliseconds, string before, string expected)
+    {
+        var first = await TakeTurn();
+        var second = _kv.UpdateTextAsync("k", text => $"after {text}");
+        _time.Advance(TimeSpan.FromMilliseconds(milliseconds));
+
+        _goOn.SetResult(() => before);
+
+        await second.WaitAsync(Clients.Patience);
+        Assert.Equal(expected, Written.Last());
+        Assert.False(first.IsFaulted);
+    }
+
     [Fact]
     public async Task What_a_function_throws_fails_no_other_update()
     {

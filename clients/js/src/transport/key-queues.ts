@@ -1,5 +1,12 @@
+import { Entry } from '../entry.js';
 import { KvUnavailableError } from '../errors.js';
 import { AbortScope } from './abort-scope.js';
+
+/** The state that the key had at some moment after `askedAt`. */
+interface Sighting {
+  readonly entry: Entry | undefined;
+  readonly askedAt: number;
+}
 
 interface Line {
   readonly places: Set<Place>;
@@ -8,6 +15,7 @@ interface Line {
   /** Whether the ring has answered one of its calls. */
   hasReachedRing: boolean;
   standing?: unknown;
+  sighting?: Sighting;
   /** When one of its calls last succeeded. */
   advancedAt?: number;
   /** When one of its calls last found that no other client goes first. */
@@ -68,6 +76,16 @@ export class Place implements Disposable {
     this.line.advancedAt = performance.now();
   }
 
+  /** The queue's last one, if it was asked for after this call joined, and so is as good as a read of its own. */
+  get sighting(): Sighting | undefined {
+    const { sighting } = this.line;
+    return sighting && sighting.askedAt > this.#joinedAt ? copyOf(sighting) : undefined;
+  }
+
+  share(sighting: Sighting | undefined): void {
+    this.line.sighting = sighting && copyOf(sighting);
+  }
+
   /** Returns the standing that an earlier call has left behind, or else makes `own` that of the queue. */
   inherit<T>(own: T): T {
     return (this.line.standing ??= own) as T;
@@ -108,4 +126,9 @@ export class Place implements Disposable {
     this.line.first = this;
     this.#turn.resolve(undefined);
   }
+}
+
+/** Whoever gets an entry may change its bytes. */
+function copyOf({ entry, askedAt }: Sighting): Sighting {
+  return { entry: entry && new Entry(entry.key, new Uint8Array(entry.value), entry.version, entry.expiresAt), askedAt };
 }

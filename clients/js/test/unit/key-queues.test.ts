@@ -101,6 +101,24 @@ test('updates wait in order, and neither for an aborted one nor for another key'
   expect(written()).toEqual(['other', 'first', 'second', 'third']);
 });
 
+test('an update starts from a copy of the entry of the one before, unless that one has lost', async () => {
+  const { first, enqueue, goOn } = await withTurnTaken();
+  const spoiler = await enqueue((entry) => (entry?.text() === 'old' ? 'never' : void entry?.value.fill(0)));
+  const second = await enqueue((entry) => `after ${entry?.text()}`);
+  const loser = await enqueue(inTurn(inTurn(() => 'loser')));
+  const last = await enqueue((entry) => `after ${entry?.text()}`);
+  goOn(() => 'first');
+  const entries = await Promise.all([first, second.call, last.call, spoiler.call, loser.call]);
+  expect(entries.slice(0, 3).map((entry) => entry?.text())).toEqual(['first', 'after first', 'after old']);
+});
+
+test('a call takes no sighting that was asked for before it joined', () => {
+  const queues = new KeyQueues('call');
+  const [first, askedAt, second] = [queues.join('a'), performance.now(), queues.join('a')];
+  first.share({ entry: undefined, askedAt });
+  expect(second.sighting).toBeUndefined();
+});
+
 test('an update that writes nothing does not wait', async () => {
   const { kv } = await withTurnTaken();
   expect((await kv.update('a', () => undefined))?.text()).toBe('old');

@@ -82,6 +82,32 @@ def test_updates_wait_in_order_and_not_for_another_key(turn):
     assert turn.written == ["other", "first", "second", "third"]
 
 
+def test_an_update_starts_from_the_entry_of_the_one_before_unless_that_was_asked_for_before_it_joined(turn):
+    has_turn, may_go_on, calls = threading.Event(), threading.Event(), itertools.count()
+
+    def hold(entry):
+        if next(calls):
+            has_turn.set()
+            assert may_go_on.wait(PATIENCE)
+        return None if entry.text() == "first" else "never"
+
+    second = turn.enqueue(hold)
+    third = turn.enqueue(lambda entry: None if entry.text() == "first" else "never")
+    turn.go_on(lambda _: "first")
+    assert has_turn.wait(PATIENCE)
+    recent = turn.enqueue(lambda entry: f"after {entry.text()}")
+    may_go_on.set()
+    assert [call.result(PATIENCE).text() for call in (second, third, recent)] == ["first", "first", "after old"]
+
+
+def test_an_update_reads_for_itself_after_a_conflict_of_the_one_before(turn):
+    turn.enqueue(lambda _: "late")
+    third = turn.enqueue(lambda entry: f"after {entry.text()}")
+    turn.go_on(lambda _: "first")
+    assert third.result(PATIENCE).text() == "after old"
+    turn.kv.close()
+
+
 def test_what_a_function_raises_fails_no_other_update(turn):
     def fail(_):
         raise UnavailableError("of another ring")

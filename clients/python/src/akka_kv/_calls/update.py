@@ -8,13 +8,13 @@ from .._clock import monotonic
 from .._entry import Entry
 from .._errors import ConflictError, UnavailableError
 from .._transport.call import send
-from .._transport.key_queues import Place
+from .._transport.key_queues import Place, Sighting
 from .._transport.request import Request
 from .._transport.retry import after_conflicts
 from .._transport.ring import Ring
 from . import entity
 
-T = TypeVar("T")
+T = TypeVar("T", bound=Entry | None)
 
 # True while an update is in a queue. One that its function or a signal handler starts would wait there for ever.
 _is_in_turn = ContextVar("akka_kv_is_in_turn", default=False)
@@ -89,7 +89,9 @@ class Update:
         return result
 
     async def _attempt(self, gives_way: bool = False) -> Entry | _Conflict | None:
-        current = await self._send(entity.get(self._key))
+        # With a read in each turn, a queue could drain more slowly than the same updates run without one.
+        sighting = self._place.sighting
+        current = sighting.entry if sighting else await self._send(entity.get(self._key))
         change = await self._change(current)
         if change is None:
             return current
@@ -116,9 +118,13 @@ class Update:
             self._place.end_callback()
 
     async def _send(self, request: Request[T]) -> T:
-        """Only the ring's errors concern the other updates, and not those of the user's function."""
+        """The other updates learn of the key's state, or of the ring's error, but not of the user's function's."""
+        self._place.share(None)
+        asked_at = monotonic()
         try:
-            return await send(self._ring, request)
+            entry = await send(self._ring, request)
         except UnavailableError as error:
             self._place.fail_others(error)
             raise
+        self._place.share(Sighting(entry, asked_at))
+        return entry

@@ -1,8 +1,9 @@
 import math
 from collections import OrderedDict
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 from .._clock import monotonic
+from .._entry import Entry
 from .._errors import UnavailableError, restate
 from .._interpreter import Mutex
 from .runtime import Runtime, Signal, Signals
@@ -10,11 +11,19 @@ from .runtime import Runtime, Signal, Signals
 T = TypeVar("T")
 
 
+class Sighting(NamedTuple):
+    """The state that the key had at some moment after `asked_at`."""
+
+    entry: Entry | None
+    asked_at: float
+
+
 class _Line:
     def __init__(self) -> None:
         self.places: OrderedDict[Place, None] = OrderedDict()
         self.has_reached_ring = Signal()
         self.standing: Any = None
+        self.sighting: Sighting | None = None
         self.advanced_at = -math.inf
         self.looked_at = -math.inf
 
@@ -83,6 +92,17 @@ class Place:
         """The time from `join` to the last success of another call. A queue that advances is long, but not stuck."""
         line = self._queues.lines.get(self._key)
         return max(0.0, line.advanced_at - self._joined_at) if line else 0.0
+
+    @property
+    def sighting(self) -> Sighting | None:
+        """The queue's last one, if it was asked for after `join`, and so is as good as a read of this call."""
+        line = self._queues.lines.get(self._key)
+        sighting = line.sighting if line else None
+        return sighting if sighting and sighting.asked_at > self._joined_at else None
+
+    def share(self, sighting: Sighting | None) -> None:
+        if self._joined_at < math.inf and (line := self._queues.lines.get(self._key)):
+            line.sighting = sighting
 
     @property
     def looked_at(self) -> float:
