@@ -34,6 +34,7 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
         private readonly Line _line;
         private readonly LinkedListNode<Place> _node;
         private readonly TimeSpan _joinedAt;
+        private bool _isOutOfOrder;
 
         public Place(KeyQueues queues, string key)
         {
@@ -108,15 +109,20 @@ internal sealed class KeyQueues(string call, Clock clock, TimeSpan timeout)
             }
         }
 
-        /// <summary>A first call that gives up passes its turn to the newest: the oldest may have no time.</summary>
+        /// <summary>
+        /// If the oldest gives up, its turn passes to the newest, since the next may have no time left to use it. From
+        /// there it returns to the oldest, which would otherwise starve behind impatient newcomers.
+        /// </summary>
         /// <param name="heirWait">How long the next call must have waited to inherit a winner's standing.</param>
         /// <returns>The queue's standing if that ends here: with the last call, or a winner without an heir.</returns>
         public object? Leave(bool hasWon, TimeSpan? heirWait = null)
         {
             lock (_queues._gate)
             {
-                if (!hasWon && _line.Places.First == _node && _line.Places.Last is { } newest && newest != _node)
+                if (!hasWon && !_isOutOfOrder && _line.Places.First == _node && _node.Next is not null)
                 {
+                    var newest = _line.Places.Last!;
+                    newest.Value._isOutOfOrder = true;
                     _line.Places.Remove(newest);
                     _line.Places.AddAfter(_node, newest);
                 }

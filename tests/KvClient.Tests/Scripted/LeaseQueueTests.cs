@@ -99,6 +99,28 @@ public sealed class LeaseQueueTests
     }
 
     [Fact]
+    public async Task The_turn_returns_to_the_oldest_if_the_newest_gives_up_too()
+    {
+        using var rivals = new Rivals();
+        using var kv = Clients.Of(rivals.Node);
+        using CancellationTokenSource firstEnd = new(), newestEnd = new();
+        var first = kv.AcquireLeaseAsync("lease", cancellationToken: firstEnd.Token);
+        var (patient, later) = (kv.AcquireLeaseAsync("lease"), kv.AcquireLeaseAsync("lease"));
+        var newest = kv.AcquireLeaseAsync("lease", cancellationToken: newestEnd.Token);
+        await Eventually.Holds(() => rivals.SilentPolls > 0, "the first waiter's poll");
+
+        await firstEnd.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
+        await Eventually.Holds(() => rivals.SilentPolls > 1, "the newest waiter's poll");
+        rivals.Release();
+        await newestEnd.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => newest);
+        await using var lease = await patient.WaitAsync(Clients.Patience);
+        Assert.False(later.IsCompleted);
+    }
+
+    [Fact]
     public async Task The_next_waiter_takes_over_from_a_cancelled_one_and_all_end_with_their_client()
     {
         using var node = new ScriptedNode(request => IsLongPoll(request) ? Reply.Silence
@@ -138,12 +160,16 @@ public sealed class LeaseQueueTests
         public List<string> Notes =>
             [.. Node.Requests.Where(request => IsNote(request) && !IsRead(request)).Select(request => request.Body)];
 
+        public int SilentPolls => Node.Requests.Count(IsSilentPoll);
+
         /// <summary>A running poll does not notice. After one grant, the rivals take four more turns.</summary>
         public void Release() => Volatile.Write(ref _isFree, true);
 
         public void Dispose() => Node.Dispose();
 
         private static bool IsNote(Received request) => request.Line.Contains("next-in-line");
+
+        private static bool IsSilentPoll(Received request) => request.Line.Contains("seen=0000000000000004");
 
         private Reply Answer(Received request)
         {
@@ -155,7 +181,7 @@ public sealed class LeaseQueueTests
                 return Claim();
             if (Volatile.Read(ref _isFree))
                 return Reply.NotFound;
-            if (request.Line.Contains("seen=0000000000000004"))
+            if (IsSilentPoll(request))
                 return Reply.Silence;
             var turn = Math.Min(Interlocked.Increment(ref _turns), 4);
             return Reply.Value($"rival {turn}", (ulong)turn);

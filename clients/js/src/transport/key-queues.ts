@@ -101,11 +101,12 @@ export class Place implements Disposable {
 
   /**
    * Leaves, and returns the queue's standing if that ends here. It ends with the last call, and with one that has won,
-   * unless the next has waited for `heirWait`. A first call that gives up passes its turn to the newest, since the
-   * oldest may have no time left to use it.
+   * unless the next has waited for `heirWait`. If the oldest gives up, its turn passes to the newest, since the next
+   * may have no time left to use it. From there it returns to the oldest, which would otherwise starve.
    */
   leave(hasWon: boolean, heirWait = Infinity): unknown {
-    const heir = this.line.first === this && !hasWon ? [...this.line.places].findLast((place) => place !== this) : null;
+    const [oldest] = this.line.places;
+    const heir = oldest === this && this.line.first === this && !hasWon && [...this.line.places].at(-1);
     if (heir) heir.#beginTurn();
     this[Symbol.dispose]();
     const [next] = this.line.places;

@@ -76,6 +76,14 @@ test('a standing passes to the newest until a call wins, or the last one leaves'
   expect(third.leave(false)).toBe('second');
 });
 
+test('the turn returns to the oldest if the newest gives up too', () => {
+  const queues = new KeyQueues('call');
+  const [first, patient, , newest] = [queues.join('a'), queues.join('a'), queues.join('a'), queues.join('a')];
+  first.leave(false);
+  newest.leave(false);
+  expect(patient.line.first).toBe(patient);
+});
+
 test('a winner leaves its standing only to a call that has waited long enough', () => {
   const queues = new KeyQueues('call');
   const [first, second] = [queues.join('a'), queues.join('a')];

@@ -113,6 +113,17 @@ def test_a_waiter_does_not_look_for_a_note_if_the_one_before_it_has_just_done_so
     assert [path for path in paths if "next-in-line" in path] == paths[:1]
 
 
+def test_the_turn_returns_to_the_oldest_if_the_newest_gives_up_too(server):
+    with Kv(server.url) as kv:
+        queues = kv._ring().lock_queues
+        first, patient, _, newest = places = [Place(queues, "l") for _ in range(4)]
+        for place in places:
+            place.join()
+        first.end_wait(has_won=False)
+        newest.end_wait(has_won=False)
+        assert queues.lines[None, "l"].first is patient
+
+
 def test_a_waiter_that_gives_up_leaves_its_note_to_the_next_and_the_last_removes_it(server):
     notes, turns = [], itertools.count()
 

@@ -61,6 +61,7 @@ class Place:
         self._joined_at = math.inf
         self._failure: UnavailableError | None = None
         self._expires_at = math.inf
+        self._is_out_of_order = False
 
     @property
     def has_queue(self) -> bool:
@@ -144,13 +145,16 @@ class Place:
     def end_wait(self, has_won: bool, heir_wait: float = math.inf) -> Any:
         """Leaves, and returns the queue's standing if that ends here.
 
-        It ends with the last call, and with one that has won, unless the next has waited for `heir_wait`. A first call
-        that gives up passes its turn to the newest, since the oldest may have no time left to use it.
+        It ends with the last call, and with one that has won, unless the next has waited for `heir_wait`. If the oldest
+        gives up, its turn passes to the newest, since the next may have no time left to use it. From there it returns
+        to the oldest, which would otherwise starve behind impatient newcomers.
         """
         with self._queues.mutex:
             line = self._queues.lines.get(self._key) or _Line()
-            if line.first is self and not has_won:
-                line.places.move_to_end(next(reversed(line.places)), last=False)
+            if line.first is self and not has_won and not self._is_out_of_order:
+                newest = next(reversed(line.places))
+                newest._is_out_of_order = True
+                line.places.move_to_end(newest, last=False)
             self.leave()
             if line.first and (not has_won or monotonic() - line.first._joined_at >= heir_wait):
                 return None
