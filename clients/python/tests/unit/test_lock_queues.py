@@ -2,11 +2,15 @@
 
 import asyncio
 import itertools
+import math
+import queue
+import threading
 
 from support.styles import PATIENCE, PATIENT, eventually
 
 import akka_kv.asyncio
 from akka_kv import Kv, UnavailableError
+from akka_kv._clock import monotonic
 from akka_kv._transport.key_queues import Place
 
 from .queues import be_down, count_of, let_a_timeout_pass
@@ -155,6 +159,33 @@ def test_a_waiter_that_gives_up_leaves_its_note_to_the_next_and_the_last_removes
     server.script = script
     asyncio.run(main())
     assert (notes.count("removed"), len(set(notes))) == (1, 2)
+
+
+def test_the_timeout_does_not_cut_short_the_first_try_of_a_waiter_whose_turn_has_come(server, begin, monkeypatch):
+    with Kv(server.url, **PATIENT) as kv:
+        ring, time_is_up, waits = kv._ring(), threading.Event(), queue.Queue()
+        wait = ring.runtime.wait
+
+        async def wait_with_early_timeout(deadline, *signals):
+            if monotonic() + 86_400 < deadline < math.inf:
+                assert time_is_up.wait(PATIENCE)
+                return
+            if time_is_up.is_set():
+                waits.put(signals)
+            await wait(deadline, *signals)
+
+        monkeypatch.setattr(ring.runtime, "wait", wait_with_early_timeout)
+        ahead = Place(ring.lock_queues, "l")
+        ahead.join().set()
+        call = begin(kv.lock("l", ttl=3600).acquire, timeout=2 * 86_400)
+        eventually(lambda: count_of(ring.lock_queues) == 2)
+        ahead.end_wait(has_won=False)
+        reading = server.next()
+        time_is_up.set()
+        waits.get(timeout=PATIENCE)
+        server.keep_entries()
+        reading.refuse(404, "not-found")
+        assert call.result(PATIENCE)
 
 
 def test_a_waiter_behind_another_sends_nothing_and_keeps_its_own_timeout(connect, server, begin):

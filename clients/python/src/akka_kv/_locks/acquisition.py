@@ -69,11 +69,11 @@ class Acquisition:
         deadline = monotonic() + timeout
         runtime = self.ring.runtime
         runtime.spawn(lambda: self._work(waits=timeout > 0), self._ended)
+        await runtime.wait(deadline, self._granted, self._done)
         outcomes = (self._granted, self._done, self._contender.has_tried)
-        await runtime.wait(max(deadline, monotonic() + self._patience), *outcomes)
+        await runtime.wait(monotonic() + self._patience, *outcomes)
         if not any(outcome.is_set for outcome in outcomes):
             raise UnavailableError(f"The first try for the lock {self._terms.key!r} has not ended in time.")
-        await runtime.wait(deadline, self._granted, self._done)
         if self._failure:
             raise self._failure
         return self._granted.is_set

@@ -22,7 +22,11 @@ _LOOK_VALIDITY = NOTE_INTERVAL / 2
 
 
 class Contender:
-    """The wait for a lock. `has_tried` is set once its first try, or an earlier waiter's, has found the lock taken."""
+    """The wait for a lock.
+
+    Attributes:
+        has_tried: Set once it has found the lock taken, or waits behind another. A new one begins with its turn.
+    """
 
     def __init__(self, ring: Ring, record: Record, owner: str, stop: Signal) -> None:
         self.has_tried = Signal()
@@ -61,6 +65,7 @@ class Contender:
         if has_reached_ring.is_set:
             self.has_tried.set()
             await place.wait(self._stops)
+            self.has_tried = Signal()
         self._position = place.inherit(self._position)
         self._looks_from = place.looked_at + _LOOK_VALIDITY
         if has_reached_ring.is_set:
@@ -125,6 +130,7 @@ class Contender:
             if not entry or self._record.is_mine(entry):
                 return
             self._position.saw(entry)
+            self.has_tried.set()
             entry = await self._poll(entry)
 
     async def _poll(self, seen: Entry) -> Entry | None:
