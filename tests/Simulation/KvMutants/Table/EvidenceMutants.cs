@@ -58,7 +58,13 @@ internal static class EvidenceMutants
         new(
             "leading-counts-as-applied",
             "An attempt that is the newest entry is acknowledged before a majority has it",
-            new Edit("src/KvNode/Ballots/Attempt.cs", "return Fate.Leading;", "return Fate.Applied;")),
+            new Edit("src/KvNode/Ballots/Attempt.cs", "return Fate.Leading;", "return Fate.Applied;"))
+        {
+            // It acts only if the lift that follows misses its majority too.
+            Options = "--nodes 3 --ambushes true --storms true --faults crash,network",
+            HasConditions = true,
+            Limit = 60,
+        },
         new(
             "refused-by-earlier-read",
             "A queued write is refused by a read or ballot that began before it arrived",
