@@ -59,6 +59,8 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     /// <inheritdoc cref="AmendEntity.Change"/>
     public Func<Entry, Entry>? Amendment { get; init; }
 
+    public Permit Permit { get; set; }
+
     public Acceptors Acceptors => acceptors;
 
     public Version Ballot => ballot;
@@ -156,24 +158,29 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         Live = basis?.IsLiveAt(now) == true ? basis : null;
         _hasJustExpired = Live is null && basis?.IsLiveAt(PreparedAt) == true;
         _isImpatient = false;
-        if (Amendment is not null || IsBlocked)
+        if (Amendment is not null && Permit == Permit.Pending)
+            return BallotStep.AwaitPermit;
+        if (Amendment is not null || IsBlocked || Permit == Permit.Withdrawn)
             return Lift(basis);
         Delay = Live is null && ConditionHolds() ? DelayFor(basis) : null;
         if (_isFirm && _fate == Fate.Dead && ConditionHolds() && Delay is null && MayWrite())
-        {
-            _phase = Phase.Writing;
-            Attempt = new Attempt(ballot, IsTraceable: true);
-            return BallotStep.Write;
-        }
-
+            return Permit == Permit.Pending ? BallotStep.AwaitPermit : Write();
         return Lift(basis);
+    }
+
+    private BallotStep Write()
+    {
+        _phase = Phase.Writing;
+        Attempt = new Attempt(ballot, IsTraceable: true);
+        return BallotStep.Write;
     }
 
     private BallotStep Lift(Entry? basis)
     {
         _phase = Phase.Lifting;
         Lifted = basis?.Lift(ballot) ?? Entry.Tombstone(key, ballot);
-        Lifted = Amendment?.Invoke(Lifted) ?? Lifted;
+        if (Amendment is not null && Permit == Permit.Granted)
+            Lifted = Amendment(Lifted);
         return BallotStep.Lift;
     }
 

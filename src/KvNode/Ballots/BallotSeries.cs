@@ -99,8 +99,9 @@ internal sealed class BallotSeries(IBallotHost host, IWriteClock clock)
     {
         // First, since the doubt may end just after a wrong time was read.
         _wasInDoubt = clock.MustWait(host.Request);
+        Last!.Quorum.Permit = host.Permit;
         // By its own time, a node that was paused could add to a counter that has expired, and keep that expiry.
-        var step = Last!.Quorum.Next(clock.LatestTime);
+        var step = Last.Quorum.Next(clock.LatestTime);
         if (step is BallotStep.Write or BallotStep.Continue or BallotStep.Blocked)
         {
             // Any earlier attempt is dead, and a firm entry outranks it. So its increments may be added up again.
@@ -191,6 +192,7 @@ internal sealed class BallotSeries(IBallotHost host, IWriteClock clock)
             ConditionalStage.Voting when host.IsContended =>
                 $"{silence}: waited for another node's write to the key. Send a busy key's writes to one node",
             ConditionalStage.Voting => Last!.Quorum.Explain(silence),
+            ConditionalStage.AwaitingPermit => $"{silence}: waited for the transaction's other steps",
             ConditionalStage.Reading => $"{silence}: too few replicas have answered the read of the key",
             _ when Leader is { IsTaken: true } => $"{silence}: too few replicas have confirmed the sum",
             _ => $"{silence}: queued behind other requests for the key",

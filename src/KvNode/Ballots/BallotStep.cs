@@ -9,6 +9,9 @@ internal enum BallotStep
     /// <summary>More answers would help, but another ballot is better than a long wait for them.</summary>
     WaitBriefly,
 
+    /// <summary>The ballot could write or amend, but its <see cref="Permit"/> is pending.</summary>
+    AwaitPermit,
+
     /// <summary>Send the request's entry to all, with the ballot as its version.</summary>
     Write,
 

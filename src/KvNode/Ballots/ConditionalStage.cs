@@ -21,6 +21,9 @@ internal enum ConditionalStage
     /// <summary>A ballot is under way.</summary>
     Voting,
 
+    /// <summary>An <see cref="EarlyPrepare"/> has its promises. It is back to voting once it has its permit.</summary>
+    AwaitingPermit,
+
     /// <summary>The client has its answer. The remaining replies only decide which replicas get a hint.</summary>
     Answered,
 

@@ -1,3 +1,4 @@
+using KvNode.Logging;
 using KvNode.Requests;
 
 namespace KvNode.Ballots;
@@ -11,6 +12,8 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
 {
     private const string Apart =
         "no peer has answered this node since it started, or it is still restamping provisional writes";
+
+    private const string Released = "the early prepare was released";
 
     private readonly BallotSeries _ballots = new(host, clock);
     private Turn? _turn;
@@ -110,7 +113,7 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
             return;
         switch (Stage)
         {
-            case ConditionalStage.Voting when answer.IsMoved:
+            case ConditionalStage.Voting or ConditionalStage.AwaitingPermit when answer.IsMoved:
                 Pause(TimeSpan.Zero);
                 break;
             case ConditionalStage.Voting when answer.Reply is Promised promise && !FitsInMemory(promise):
@@ -125,6 +128,15 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
         }
     }
 
+    public void OnPermit()
+    {
+        if (Stage != ConditionalStage.AwaitingPermit)
+            return;
+        host.ClearAlarm();
+        Stage = ConditionalStage.Voting;
+        Decide();
+    }
+
     public void OnAlarm()
     {
         switch (Stage)
@@ -135,6 +147,10 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
             case ConditionalStage.Voting:
                 _ballots.Last!.Quorum.LosePatience();
                 Decide();
+                break;
+            case ConditionalStage.AwaitingPermit:
+                RarePaths.Note(RarePath.TransactionPrepareLapsed);
+                host.WithdrawPermit();
                 break;
         }
     }
@@ -169,6 +185,9 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
         _arrivals = host.Queues.Arrivals;
         if (isFirstTry && Observation?.RefusalOf(_turn!.Number, host.Request) is { } refusal)
             Answer(refusal);
+        // A released ballot goes on only while it has promises to close.
+        else if (host.Permit == Permit.Withdrawn && _ballots.Last is not { Quorum.Lifted: null })
+            Refuse(Released);
         else if (clock.IsApart)
             Refuse(Apart);
         else if (host.IsClosing && _ballots.Last is { } last && host.IsPromiseHandled(last.Quorum.Ballot))
@@ -247,15 +266,16 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
             case BallotStep.WaitBriefly when !host.IsAlarmSet:
                 host.SetAlarm(_ballots.Patience);
                 break;
+            case BallotStep.AwaitPermit:
+                AwaitPermit();
+                break;
             case BallotStep.Write:
                 host.ClearAlarm();
                 _arrivals = host.Queues.Arrivals;
                 _ballots.Write();
                 break;
             case BallotStep.Lift:
-                host.ClearAlarm();
-                ballot.Lift();
-                Decide();
+                Lift(ballot);
                 break;
             case BallotStep.Applied:
                 if (ballot.Written is { } entry && (entry.IsTombstone || entry.IsLiveAt(clock.ExpiryTime)))
@@ -284,6 +304,29 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
                 Fail(quorum.Explain("no answer yet"));
                 break;
         }
+    }
+
+    /// <summary>Rivals wait meanwhile, so it waits no longer than any ballot may for its remaining replicas.</summary>
+    private void AwaitPermit()
+    {
+        RarePaths.Note(RarePath.TransactionPrepared);
+        Stage = ConditionalStage.AwaitingPermit;
+        host.SetAlarm(_ballots.Patience);
+        host.AwaitPermit();
+    }
+
+    /// <summary>
+    /// A released ballot passes the turn on at once. It need not win, since whatever outranks its lift closes the
+    /// promises too.
+    /// </summary>
+    private void Lift(Ballot ballot)
+    {
+        host.ClearAlarm();
+        ballot.Lift();
+        if (ballot.Quorum.Permit == Permit.Withdrawn)
+            Refuse(Released);
+        else
+            Decide();
     }
 
     private ConditionFailed Observe(Version? tag, int acks, int from, long? sum = null)

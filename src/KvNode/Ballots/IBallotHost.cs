@@ -13,6 +13,9 @@ internal interface IBallotHost
     /// <summary>No client waits: the ballots only close this node's promise, and do not wait for their turn.</summary>
     bool IsClosing { get; }
 
+    /// <summary>Another thread may decide a pending one at any time.</summary>
+    Permit Permit { get; }
+
     /// <summary>What a plain write had sent before the ballots took over; the default if nothing.</summary>
     SentEntry Inherited { get; }
 
@@ -97,6 +100,12 @@ internal interface IBallotHost
 
     /// <summary>Asks the ballot's acceptors. Their answers go to <see cref="ConditionalWrite.OnAnswer"/>.</summary>
     void AskAll(Ballot ballot, int round, ReplicaRequest request);
+
+    /// <summary>Arranges for <see cref="ConditionalWrite.OnPermit"/>, once the permit is no longer pending.</summary>
+    void AwaitPermit();
+
+    /// <inheritdoc cref="EarlyPrepare.Withdraw"/>
+    void WithdrawPermit();
 
     /// <summary>Arranges for <see cref="ConditionalWrite.OnAlarm"/>, in place of any earlier alarm.</summary>
     void SetAlarm(TimeSpan pause);

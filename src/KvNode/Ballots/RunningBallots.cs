@@ -9,6 +9,7 @@ namespace KvNode.Ballots;
 internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, BallotContext ballots)
     : RunningRequest(request with { Given = default(Quorum) }, replyTo, ballots.Replication), IBallotHost
 {
+    private readonly EarlyPrepare? _early = (request as EarlyRequest)?.Prepare;
     private TimeSpan _until;
     private TimeSpan _timerDue;
     private Turn? _turn;
@@ -23,6 +24,10 @@ internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, B
     public UnfinishedWrite? Unfinished { get; init; }
 
     public bool IsClosing { get; private init; }
+
+    ClientRequest IBallotHost.Request => _early?.Step ?? Request;
+
+    public Permit Permit => _early?.Permit ?? Permit.Granted;
 
     public SentEntry Inherited => new(Unfinished?.Version ?? Version.None, ExpiresAt: null, Unfinished?.Ring);
 
@@ -168,6 +173,10 @@ internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, B
         }
     }
 
+    public void AwaitPermit() => _early!.AwaitPermit(() => Self.Tell(new PermitDecided(), Self));
+
+    public void WithdrawPermit() => _early!.Withdraw();
+
     public void SetAlarm(TimeSpan pause) => Alarm.Set(pause, Write.OnAlarm);
 
     public void ClearAlarm() => Alarm.Clear();
@@ -221,6 +230,9 @@ internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, B
             case ReplicaReply own:
                 Write.OnCopy(own is Held held ? new LocalCopy(held.Entry, IsInStep: true) : default);
                 return true;
+            case PermitDecided:
+                Write.OnPermit();
+                return true;
             case Alarm.Ringing ringing:
                 Alarm.Take(ringing)?.Invoke();
                 return true;
@@ -239,4 +251,6 @@ internal sealed class RunningBallots(ClientRequest request, IActorRef replyTo, B
     }
 
     private void StartTimer() => Coordinator.Schedule(_timerDue = _until, Deadline.Passed);
+
+    private sealed record PermitDecided;
 }

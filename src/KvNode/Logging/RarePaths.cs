@@ -58,6 +58,12 @@ internal enum RarePath
     /// <summary>An attempt has written its intents, and has yet to verify its keys.</summary>
     TransactionLocked,
 
+    /// <summary>The ballot that will commit, or settle a key, has its promises, and waits for its permit.</summary>
+    TransactionPrepared,
+
+    /// <summary>Such a ballot has waited too long, and lifts its basis instead.</summary>
+    TransactionPrepareLapsed,
+
     TransactionCommits,
 
     /// <summary>The slot holds the commit, and the keys still have their intents.</summary>

@@ -96,12 +96,20 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
 
     private void Admit(ClientRequest step, StepBatch? batch, Action<ClientReply> then)
     {
-        if (_limiter.TryEnter())
+        if (step is EarlyRequest ? _limiter.TryEnterEarly() : _limiter.TryEnter())
         {
             if (batch is null)
                 Start(step, Leave);
             else
                 batch.Start(step with { Memory = node.ClientMemory.Lease() }, Await(step, Leave));
+            return;
+        }
+
+        if (step is EarlyRequest early)
+        {
+            // At once, so that no permit is granted to a ballot that never runs.
+            early.Prepare.Withdraw();
+            then(new Unavailable("the node has no room for an early prepare", _replication.Settings.RetryAfter));
             return;
         }
 

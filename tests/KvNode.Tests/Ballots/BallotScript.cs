@@ -59,6 +59,8 @@ internal sealed class BallotScript : IBallotHost
 
     public bool IsClosing { get; init; }
 
+    public Permit Permit { get; set; }
+
     public SentEntry Inherited { get; init; }
 
     public BallotSettings Settings { get; } = new()
@@ -86,6 +88,9 @@ internal sealed class BallotScript : IBallotHost
 
     public int Ballots { get; private set; }
 
+    /// <summary>The last entry that was written or lifted.</summary>
+    public Entry? Sent { get; private set; }
+
     private Dictionary<string, Action> Events => new()
     {
         ["level"] = Write.OnLevelReached,
@@ -100,6 +105,8 @@ internal sealed class BallotScript : IBallotHost
         ["cold"] = () => _isCold = true,
         ["copy"] = () => Write.OnCopy(new LocalCopy(Copy, IsInStep: true)),
         ["alarm"] = RingAlarm,
+        ["grant"] = () => Decide(Permit.Granted),
+        ["withdraw"] = () => Decide(Permit.Withdrawn),
         ["deadline"] = () =>
         {
             Now += Stage.Deadline;
@@ -187,10 +194,15 @@ internal sealed class BallotScript : IBallotHost
     public void AskAll(Ballot ballot, int round, ReplicaRequest request)
     {
         _rounds.Add(round);
+        Sent = (request as WriteReplica)?.Entry ?? Sent;
         _transcript.Add(request is WriteReplica write
             ? write.IsWriteBack ? "lift" : "write"
             : $"prepare {ballot.Quorum.Ballot.Milliseconds}");
     }
+
+    public void AwaitPermit() => _transcript.Add("prepared");
+
+    public void WithdrawPermit() => Permit = Permit.Withdrawn;
 
     public void SetAlarm(TimeSpan pause) => _alarm = Now + pause;
 
@@ -207,7 +219,16 @@ internal sealed class BallotScript : IBallotHost
     {
         Now = Assert.NotNull(_alarm);
         _alarm = null;
+        var before = Permit;
         Write.OnAlarm();
+        if (Permit != before)
+            Write.OnPermit();
+    }
+
+    private void Decide(Permit permit)
+    {
+        Permit = permit;
+        Write.OnPermit();
     }
 
     private void Reply(string replicas, ReplicaReply reply)

@@ -82,7 +82,7 @@ public sealed class AddTests : StoryTest
     [Fact]
     public void A_plain_write_over_its_intent_is_added_to()
     {
-        var add = Begin(Add("a", 1)).Before("read views");
+        var add = Begin(Add("a", 1)).After("lock a");
 
         Write("a", "10");
 

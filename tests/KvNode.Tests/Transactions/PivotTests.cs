@@ -21,7 +21,7 @@ public sealed class PivotTests : ViewStoryTest
     {
         var both = Request(Put("a", "1"), Put("b", "1"));
         var crowd = Together(both);
-        var first = crowd.Start().Before("read views");
+        var first = crowd.Start().After("lock a");
         Write("a", "plain");
         first.After("lock a");
         Write("a", "plain");
@@ -93,7 +93,7 @@ public sealed class PivotTests : ViewStoryTest
     public void A_lease_that_expires_while_the_pivot_is_taken_guards_nothing()
     {
         Begin(Put("lease", "mine") with { TimeToLive = 1000 }).Finish();
-        var fenced = Begin(Check("lease", "mine"), Put("a", "1")).Before("read views");
+        var fenced = Begin(Check("lease", "mine"), Put("a", "1")).After("lock a");
         Write("a", "plain");
         fenced.Before("lock a");
 
@@ -106,7 +106,7 @@ public sealed class PivotTests : ViewStoryTest
     /// <summary>Puts both keys, and has lost its first intent on <c>a</c>.</summary>
     private Procedure RetryWithPivotA()
     {
-        var both = PutBoth("1").Before("read views");
+        var both = PutBoth("1").After("lock a");
         Write("a", "plain");
         return both;
     }

@@ -81,7 +81,7 @@ public sealed class VerificationTests : StoryTest
     public void A_lease_that_expires_before_the_verification_guards_nothing()
     {
         Begin(Put("lease", "mine") with { TimeToLive = 1000 }).Finish();
-        var fenced = Begin(Check("lease", "mine"), Put("a", "1")).Before("read views");
+        var fenced = Begin(Check("lease", "mine"), Put("a", "1")).Before("lock a");
 
         Ring.Now += TimeSpan.FromSeconds(1);
 

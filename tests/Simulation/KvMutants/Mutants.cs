@@ -14,6 +14,7 @@ internal static class Mutants
         .. PromiseMutants.All, .. BallotMutants.All, .. IncrementMutants.All, .. ProgressMutants.All,
         .. ZoneMutants.All, .. BatchMutants.All, .. ListingMutants.All, .. GroupMutants.All, .. ForwardMutants.All,
         .. TransactionMutants.All, .. OutcomeMutants.All, .. ViewMutants.All, .. VetoMutants.All,
+        .. EarlyPrepareMutants.All,
         .. HealthMutants.All, .. OverloadMutants.All, .. VerdictMutants.All, .. CopyMutants.All,
         .. LeaseMutants.All, .. LedgerMutants.All, .. EvidenceMutants.All, .. BlindSpotMutants.All,
         .. BackupMutants.All,

@@ -9,10 +9,14 @@ internal sealed class KeyReader(Registers registers, Outcomes outcomes)
     }
 
     /// <param name="own">The intent of the transaction that reads; null = the reader has none.</param>
-    public async Task<Entry?> GetAsync(Key key, Intent? own = null)
+    /// <param name="beforeWaiting">Is called if the key has an intent.</param>
+    public async Task<Entry?> GetAsync(Key key, Intent? own = null, Action? beforeWaiting = null)
     {
         var entry = await registers.ReadAsync(key);
-        return entry?.Intent is { } intent ? await ReadAgainAsync(key, await outcomes.LearnAsync(intent, own)) : entry;
+        if (entry?.Intent is not { } intent)
+            return entry;
+        beforeWaiting?.Invoke();
+        return await ReadAgainAsync(key, await outcomes.LearnAsync(intent, own));
     }
 
     public Task<Entry?[]> GetAllAsync(IEnumerable<Key> keys) => Fork.WhenAll(keys.Select(key => GetAsync(key)));

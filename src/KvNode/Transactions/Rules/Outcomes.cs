@@ -48,8 +48,8 @@ internal sealed class Outcomes(Registers registers)
     }
 
     /// <summary>
-    /// A healthy transaction commits within five round trips of writing its intents. The rest allows for a ballot that
-    /// is repeated, and the second for disks and busy CPUs.
+    /// A healthy transaction commits within five round trips of writing its intents, and usually within two. The rest
+    /// allows for a ballot that is repeated, and the second for disks and busy CPUs.
     /// </summary>
     private static TimeSpan LeastWait(TimeSpan roundTrip) => TimeSpan.FromSeconds(1) + (8 * roundTrip);
 

@@ -46,8 +46,12 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
     /// Settles the key's intent. Unlike <see cref="AmendAsync"/> it reserves no memory for the result, so that a commit
     /// does not fail for lack of memory.
     /// </summary>
-    public async Task SettleAsync(Key key, Outcome outcome) =>
-        Expect(await RunAsync(new AmendEntity(key, outcome.Settle)));
+    /// <param name="prepared">From <see cref="PrepareSettling"/>, for the same key and outcome.</param>
+    public async Task SettleAsync(Key key, Outcome outcome, PreparedStep? prepared = null) =>
+        Expect(await RunAsync(new AmendEntity(key, outcome.Settle), prepared));
+
+    /// <param name="outcome">It need not be decided yet.</param>
+    public PreparedStep PrepareSettling(Key key, Outcome outcome) => new(this, new AmendEntity(key, outcome.Settle));
 
     /// <summary>The same for a caller that does not rely on it. The task never fails.</summary>
     public Task TrySettleAsync(Key key, Outcome outcome) =>
@@ -66,24 +70,36 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
         return null;
     }
 
+    /// <param name="prepared">From <see cref="PrepareWrite"/>, for the same key and condition.</param>
     /// <returns><see cref="Written"/>, <see cref="ConditionFailed"/>, or a failure with an unknown outcome.</returns>
-    public async Task<ClientReply> WriteAsync(Key key, Condition condition, ReadOnlyMemory<byte> value)
+    public async Task<ClientReply> WriteAsync(
+        Key key, Condition condition, ReadOnlyMemory<byte> value, PreparedStep? prepared = null)
     {
         Charge(key, value.Length);
-        var reply = await RunAsync(new PutEntity(key, default, default, value, null) { Condition = condition });
+        var reply = await RunAsync(PutOf(key, condition, value), prepared);
         return reply is Written or ConditionFailed or NotEnoughReplicas { OutcomeUnknown: true }
             ? reply
             : throw new StepFailedException(reply);
     }
 
+    public PreparedStep PrepareWrite(Key key, Version tag) => new(this, PutOf(key, Condition.Match(tag), default));
+
     /// <summary>Runs any request as a step, and returns any reply.</summary>
-    public Task<ClientReply> RunAsync(ClientRequest request) => host.RunAsync(
-        request with { Quorum = host.Quorum, Given = default(Quorum), Timeout = TimeLeft, IsStep = true });
+    public Task<ClientReply> RunAsync(ClientRequest request) => host.RunAsync(AsStep(request));
+
+    public ClientRequest AsStep(ClientRequest request) =>
+        request with { Quorum = host.Quorum, Given = default(Quorum), Timeout = TimeLeft, IsStep = true };
 
     public StepFailedException Failure(string reason) =>
         new(new NotEnoughReplicas(host.Quorum.Ack, 0, host.Quorum.From, OutcomeUnknown: false, reason));
 
     private static Stored Expect(ClientReply reply) => reply as Stored ?? throw new StepFailedException(reply);
+
+    private static PutEntity PutOf(Key key, Condition condition, ReadOnlyMemory<byte> value) =>
+        new(key, default, default, value, null) { Condition = condition };
+
+    private Task<ClientReply> RunAsync(ClientRequest request, PreparedStep? prepared) =>
+        prepared?.RunAsync(request) ?? RunAsync(request);
 
     private Entry? ChargedEntry(ClientReply reply)
     {

@@ -39,13 +39,16 @@ internal sealed class Slot(ushort number, Registers registers)
         }
     }
 
+    public PreparedStep PrepareCommit(Version id) => registers.PrepareWrite(_key, id);
+
+    /// <param name="prepared">From <see cref="PrepareCommit"/>; null = there is none.</param>
     /// <returns><see cref="Written"/>, or a failure with an unknown outcome. Null if nothing is committed, because the
     /// attempt was aborted or the slot has lost its majority, so that another attempt may succeed.</returns>
-    public async Task<ClientReply?> CommitAsync(Commit commit)
+    public async Task<ClientReply?> CommitAsync(Commit commit, PreparedStep? prepared)
     {
         try
         {
-            var reply = await registers.WriteAsync(_key, Condition.Match(commit.Id), commit.ToBytes());
+            var reply = await registers.WriteAsync(_key, Condition.Match(commit.Id), commit.ToBytes(), prepared);
             return reply is ConditionFailed ? null : reply;
         }
         catch (StepFailedException) when (IsBlocked)

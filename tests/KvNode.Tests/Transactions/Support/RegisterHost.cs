@@ -10,7 +10,8 @@ namespace KvNode.Tests.Transactions;
 /// Gives each step of a <see cref="Procedure"/> its name. For the key <c>a</c> these are <c>read a</c>, <c>lock a</c>,
 /// <c>settle a</c>, <c>write a</c> and <c>image a</c>. The others are <c>read slot</c>, <c>open slot</c> (which also
 /// aborts), <c>commit</c>, <c>read views</c>, <c>write views</c>, <c>list keys</c>, <c>list images</c>, <c>veto</c>,
-/// <c>list vetoes</c>, <c>pause</c>, and <c>scan</c> and <c>tombstone</c> for the node's own rows.
+/// <c>list vetoes</c>, <c>pause</c>, and <c>scan</c> and <c>tombstone</c> for the node's own rows. An
+/// <see cref="EarlyPrepare"/> takes no time, and becomes a step once it has its permit.
 /// </summary>
 internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IProcedureHost
 {
@@ -33,10 +34,13 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public TimeSpan RoundTrip => TimeSpan.Zero;
 
-    public async Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
-        ? await ListAsync(range)
-        : (ClientReply)await procedure.Queue(
-            NameOf(step), () => HasMajority(step.Key) ? _ring.Apply(step) : Procedure.Failure(isUnknown: false));
+    public async Task<ClientReply> RunAsync(ClientRequest step) => step switch
+    {
+        RangeEntities range => await ListAsync(range),
+        EarlyRequest early => await PrepareAsync(early.Prepare),
+        _ => (ClientReply)await procedure.Queue(
+            NameOf(step), () => HasMajority(step.Key) ? _ring.Apply(step) : Procedure.Failure(isUnknown: false)),
+    };
 
     public Task<ClientReply> ReadViewsAsync(TimeSpan timeout) =>
         RunAsync(new GetEntity(HiddenKeys.Views, Quorum, timeout));
@@ -91,6 +95,20 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     private static string NameOf(Key key) =>
         HiddenKeys.IsSlot(key) ? "slot" : key.Equals(HiddenKeys.Views) ? "views" : key.ToString();
+
+    private async Task<ClientReply> PrepareAsync(EarlyPrepare prepare)
+    {
+        _ring.Prepares.Add(prepare);
+        var tag = _ring.Row(prepare.Step.Key)?.Tag;
+        if (prepare.Step.Condition?.Holds(tag) == false)
+            return new ConditionFailed(tag, Quorum.Ack, Quorum.From);
+        var decided = new TaskCompletionSource();
+        prepare.AwaitPermit(decided.SetResult);
+        await decided.Task;
+        return prepare.Permit == Permit.Granted
+            ? await RunAsync(prepare.Step)
+            : new Unavailable("released", TimeSpan.Zero);
+    }
 
     private async Task<ClientReply> ListAsync(RangeEntities range)
     {

@@ -42,6 +42,12 @@ internal sealed class RegisterRing : IWriteClock
 
     public List<TransactionEvent> Events { get; } = [];
 
+    public List<EarlyPrepare> Prepares { get; } = [];
+
+    /// <summary>The keys whose ballots wait for their permits.</summary>
+    public string Prepared => string.Join(' ', Prepares.Where(one => one.Permit == Permit.Pending)
+        .Select(one => one.Step.Key.IsHidden ? "slot" : one.Step.Key.ToString()));
+
     public long ExpiryTime => 1_000_000 + (long)Now.TotalMilliseconds;
 
     /// <summary>How far a peer's ring time is ahead.</summary>

@@ -10,7 +10,8 @@ internal static class ViewMutants
     private const string Sweep = Rules + "ImageSweep.cs";
     private const string Views = Rules + "Views.cs";
     private const string WriteIntents = "await WriteIntentsAsync();";
-    private const string ReadViews = "var views = await ReadViewsAsync();";
+    private const string ReadViews = "var reading = ReadViewsAsync();";
+    private const string AwaitViews = "var views = await reading;";
     private const string Keep = "await new Images(registers, _veto).KeepAsync(views, draft.Replaced, latest);";
     private const string ListKeys = "var keys = await ListAsync(";
     private const string Find = "var images = await rows.NextAsync();";
@@ -21,14 +22,14 @@ internal static class ViewMutants
             "views-after-intents",
             "A transaction reads the views before it sets its intents",
             new Edit(Attempt, ReadViews, ""),
-            new Edit(Attempt, WriteIntents, ReadViews + WriteIntents))
+            new Edit(Attempt, WriteIntents, ReadViews + "await reading;" + WriteIntents))
         {
             Test = "CutTests.A_transaction_that_has_begun_but_written_no_intent_lies_behind_a_new_view",
         },
         new(
             "views-before-verify",
             "A transaction reads the views after it has verified its keys",
-            new Edit(Attempt, ReadViews, "var views = ViewList.Empty;"),
+            new Edit(Attempt, ReadViews, "var reading = Task.FromResult(ViewList.Empty);"),
             new Edit(Attempt, Keep, "views = await ReadViewsAsync();" + Keep))
         {
             Test = "CutTests.No_image_predates_a_write_that_was_acknowledged_before_the_view",
@@ -39,8 +40,8 @@ internal static class ViewMutants
             new Edit(Attempt, Keep, ""),
             new Edit(
                 Attempt,
-                ReadViews,
-                ReadViews + "await new Images(registers, _veto).KeepAsync(views, "
+                AwaitViews,
+                AwaitViews + "await new Images(registers, _veto).KeepAsync(views, "
                 + "[.. KeysWhere((_, one) => one.Writes).Select(key => key.Entry!)], _host.Clock.ExpiryTime);"))
         {
             Test = "CutTests.No_image_predates_a_write_that_was_acknowledged_before_the_view",

@@ -15,6 +15,8 @@ internal static class RarePathTally
         [RarePath.ForwardLate] = "transaction: forward late",
         [RarePath.ForwardRepeated] = "transaction: forward repeated",
         [RarePath.StepQueued] = "transaction: step queued",
+        [RarePath.TransactionPrepared] = "transaction: prepared early",
+        [RarePath.TransactionPrepareLapsed] = "transaction: early prepare lapsed",
         [RarePath.StateFull] = "refusal: state full",
         [RarePath.OverwrittenInGroup] = "overwritten in its group",
         [RarePath.WriteDeferred] = "no memory: write deferred",
