@@ -35,6 +35,8 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
 
     public TimeSpan RoundTrip => transactions.Ballots.WriteTime;
 
+    public Entry? LastViews => transactions.ViewReads.Last?.Entry;
+
     public Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
         ? ListAsync(range)
         : AwaitAsync<ClientReply>(then => transactions.Steps.Queue(Traced(step), _batch, reply =>

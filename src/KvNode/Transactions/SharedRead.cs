@@ -10,6 +10,10 @@ internal sealed class SharedRead(Action<TimeSpan, Action<ClientReply>> read)
     private readonly Lock _lock = new();
     private List<(TimeSpan Until, Action<ClientReply> Then)> _next = [];
     private bool _isReading;
+    private volatile Stored? _last;
+
+    /// <summary>The answer to the last read that has succeeded.</summary>
+    public Stored? Last => _last;
 
     public void Join(TimeSpan until, Action<ClientReply> then)
     {
@@ -36,6 +40,7 @@ internal sealed class SharedRead(Action<TimeSpan, Action<ClientReply>> read)
 
         read(sharers.Max(sharer => sharer.Until), reply =>
         {
+            _last = reply as Stored ?? _last;
             ReadNext();
             sharers.ForEach(sharer => sharer.Then(reply));
         });

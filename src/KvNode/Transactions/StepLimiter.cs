@@ -2,8 +2,8 @@ namespace KvNode.Transactions;
 
 /// <summary>
 /// Limits how many steps a node's procedures run at once. Otherwise a few transactions of 128 keys would reach the
-/// limit of pending requests to a peer, and other clients' requests would fail. Only an early prepare may wait for a
-/// queued step, and those get at most half of the room, so the limit causes no deadlock. Thread-safe.
+/// limit of pending requests to a peer, and other clients' requests would fail. A running step never waits for a queued
+/// one, so the limit causes no deadlock. Thread-safe.
 /// </summary>
 internal sealed class StepLimiter(int limit)
 {
@@ -11,9 +11,16 @@ internal sealed class StepLimiter(int limit)
     private readonly Queue<TimedReply> _waiting = [];
     private int _running;
 
-    public bool TryEnter() => TryEnterBelow(limit);
-
-    public bool TryEnterEarly() => TryEnterBelow(limit / 2);
+    public bool TryEnter()
+    {
+        lock (_lock)
+        {
+            if (_running == limit)
+                return false;
+            _running++;
+            return true;
+        }
+    }
 
     /// <param name="waiter">Is sent this limiter once its step may run.</param>
     public void Await(TimedReply waiter)
@@ -33,17 +40,6 @@ internal sealed class StepLimiter(int limit)
         while (NextOrLeave() is { } waiter && !waiter.TryAnswer(this))
         {
             // That waiter has timed out, so the next one gets the room.
-        }
-    }
-
-    private bool TryEnterBelow(int most)
-    {
-        lock (_lock)
-        {
-            if (_running >= most)
-                return false;
-            _running++;
-            return true;
         }
     }
 

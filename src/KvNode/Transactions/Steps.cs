@@ -96,7 +96,7 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
 
     private void Admit(ClientRequest step, StepBatch? batch, Action<ClientReply> then)
     {
-        if (step is EarlyRequest ? _limiter.TryEnterEarly() : _limiter.TryEnter())
+        if (_limiter.TryEnter())
         {
             if (batch is null)
                 Start(step, Leave);

@@ -15,7 +15,8 @@ public sealed class GroupTests : StoryTest
 
         Assert.Equal("a=-1 b=1 | a=-3 b=3 | a=-2 b=2 | a=-3 b=3", crowd.Answers);
         Assert.Equal(
-            "read a, read b, lock a, lock b, read views, read a, read b, commit, settle a, settle b, open slot",
+            "read a, read b, lock a, lock b, read views, read a, read b, prepare slot, prepare a, prepare b, commit, "
+                + "settle a, settle b, open slot",
             string.Join(", ", group.Taken));
         AssertClean();
     }

@@ -33,7 +33,8 @@ public sealed class TransactionTests : ViewStoryTest
         second.Finish();
 
         Assert.Equal(
-            "lock a, lock b, read views, read a, read b, commit, settle a, settle b, open slot",
+            "lock a, lock b, read views, read a, read b, prepare slot, prepare a, prepare b, commit, settle a, "
+                + "settle b, open slot",
             string.Join(", ", second.Taken));
     }
 

@@ -17,8 +17,9 @@ internal static class UnaidedSample
         // They cost only speed or fairness.
         "slow-target-chosen", "young-is-spared", "room-for-each-rank", "timeout-vetoes-nothing",
         "window-ignores-latency", "clients-share-one-flow", "ballot-used-once", "release-closes-promises",
-        "early-prepare-lapses", "released-on-exit", "released-before-waiting", "released-before-images",
-        "keys-prepared-last", "early-prepares-leave-room",
+        "early-prepare-lapses", "released-on-exit", "slot-never-pauses", "answers-precede-promises",
+        "cleanup-takes-ballot", "cleanup-outlives-ballot", "early-failure-is-forgotten", "known-view-goes-first",
+        "keys-prepared-last", "only-small-values-early",
     ];
 
     /// <summary>Ordered by a hash of the name, so a sample hardly changes when the table grows.</summary>

@@ -33,6 +33,9 @@ internal interface IProcedureHost
     /// <inheritdoc cref="NodeLimits.SweepPage"/>
     int SweepPage { get; }
 
+    /// <summary>What this node has last read of <see cref="HiddenKeys.Views"/>. It is only a forecast.</summary>
+    Entry? LastViews { get; }
+
     /// <summary>Runs a step. For a page of a listing, the reply is one chunk with all its entries.</summary>
     Task<ClientReply> RunAsync(ClientRequest step);
 

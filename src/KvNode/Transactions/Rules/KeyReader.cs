@@ -9,14 +9,10 @@ internal sealed class KeyReader(Registers registers, Outcomes outcomes)
     }
 
     /// <param name="own">The intent of the transaction that reads; null = the reader has none.</param>
-    /// <param name="beforeWaiting">Is called if the key has an intent.</param>
-    public async Task<Entry?> GetAsync(Key key, Intent? own = null, Action? beforeWaiting = null)
+    public async Task<Entry?> GetAsync(Key key, Intent? own = null)
     {
         var entry = await registers.ReadAsync(key);
-        if (entry?.Intent is not { } intent)
-            return entry;
-        beforeWaiting?.Invoke();
-        return await ReadAgainAsync(key, await outcomes.LearnAsync(intent, own));
+        return entry?.Intent is { } intent ? await ReadAgainAsync(key, await outcomes.LearnAsync(intent, own)) : entry;
     }
 
     public Task<Entry?[]> GetAllAsync(IEnumerable<Key> keys) => Fork.WhenAll(keys.Select(key => GetAsync(key)));

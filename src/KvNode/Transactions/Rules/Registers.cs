@@ -98,8 +98,11 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
     private static PutEntity PutOf(Key key, Condition condition, ReadOnlyMemory<byte> value) =>
         new(key, default, default, value, null) { Condition = condition };
 
-    private Task<ClientReply> RunAsync(ClientRequest request, PreparedStep? prepared) =>
-        prepared?.RunAsync(request) ?? RunAsync(request);
+    private Task<ClientReply> RunAsync(ClientRequest request, PreparedStep? prepared)
+    {
+        var step = AsStep(request);
+        return prepared?.TryRun(step) ?? host.RunAsync(step);
+    }
 
     private Entry? ChargedEntry(ClientReply reply)
     {

@@ -39,16 +39,21 @@ internal sealed class Slot(ushort number, Registers registers)
         }
     }
 
+    /// <summary>The step has an empty value so far, and so would reopen the slot.</summary>
     public PreparedStep PrepareCommit(Version id) => registers.PrepareWrite(_key, id);
 
     /// <param name="prepared">From <see cref="PrepareCommit"/>; null = there is none.</param>
+    /// <param name="besideAccept">Is called once that ballot has its promises, just before it writes.</param>
     /// <returns><see cref="Written"/>, or a failure with an unknown outcome. Null if nothing is committed, because the
     /// attempt was aborted or the slot has lost its majority, so that another attempt may succeed.</returns>
-    public async Task<ClientReply?> CommitAsync(Commit commit, PreparedStep? prepared)
+    public async Task<ClientReply?> CommitAsync(Commit commit, PreparedStep? prepared, Action besideAccept)
     {
         try
         {
-            var reply = await registers.WriteAsync(_key, Condition.Match(commit.Id), commit.ToBytes(), prepared);
+            var value = commit.ToBytes();
+            if (prepared is not null && await prepared.AwaitPromisesAsync())
+                besideAccept();
+            var reply = await registers.WriteAsync(_key, Condition.Match(commit.Id), value, prepared);
             return reply is ConditionFailed ? null : reply;
         }
         catch (StepFailedException) when (IsBlocked)
@@ -60,9 +65,19 @@ internal sealed class Slot(ushort number, Registers registers)
     /// <summary>Aborts the slot's last transaction if it is running, and settles it if it has committed.</summary>
     /// <param name="known">The slot's probable tag, which saves a read; null = not known. Pass a tag only if the slot
     /// was open under it, or held a commit that is settled.</param>
+    /// <param name="prepared">From <see cref="PrepareCommit"/>, for that tag. Unless it is spent, its ballot reopens
+    /// the slot, since another one would have to wait for it.</param>
     /// <returns>The slot's new tag, which is the id for its next transaction. No other caller gets the same.</returns>
-    public async Task<Version> ReopenAsync(Version? known)
+    public async Task<Version> ReopenAsync(Version? known, PreparedStep? prepared = null)
     {
+        if (prepared?.TryRun() is { } early)
+        {
+            // That ballot has the transaction's deadline, so its failure is not final.
+            if (await early is Written reopened)
+                return reopened.Version;
+            known = null;
+        }
+
         for (; ; known = null)
         {
             var tag = known ?? (await SettleAsync() is { IsTombstone: false } record ? record.Tag : null);

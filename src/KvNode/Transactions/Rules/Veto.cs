@@ -12,8 +12,6 @@ internal sealed class Veto(Registers registers)
     /// <summary>The failure of a step that the attempt has gone on without; null = no veto is due.</summary>
     private StepFailedException? _skipped;
 
-    public bool IsDue => _skipped is not null;
-
     /// <summary>Covers every veto that was cast before the call.</summary>
     /// <returns>0 if there has been none.</returns>
     public static async Task<ulong> DigestAsync(Registers registers)

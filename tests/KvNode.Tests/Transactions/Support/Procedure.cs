@@ -58,6 +58,13 @@ internal sealed class Procedure : SynchronizationContext
 
     public Procedure Fail(string name) => End(name, _ => Failure(isUnknown: false));
 
+    /// <summary>Fails a step ahead of the others that are under way.</summary>
+    public Procedure FailFirst(string name)
+    {
+        End(_pending.First(one => one.Name == name), Failure(isUnknown: false));
+        return this;
+    }
+
     public Procedure LeaveUnknown(string name, bool isApplied) => End(name, step => Unknown(step, isApplied));
 
     /// <summary>Lets time pass, in which pauses end, but no other step does.</summary>

@@ -11,7 +11,8 @@ namespace KvNode.Tests.Transactions;
 /// <c>settle a</c>, <c>write a</c> and <c>image a</c>. The others are <c>read slot</c>, <c>open slot</c> (which also
 /// aborts), <c>commit</c>, <c>read views</c>, <c>write views</c>, <c>list keys</c>, <c>list images</c>, <c>veto</c>,
 /// <c>list vetoes</c>, <c>pause</c>, and <c>scan</c> and <c>tombstone</c> for the node's own rows. An
-/// <see cref="EarlyPrepare"/> takes no time, and becomes a step once it has its permit.
+/// <see cref="EarlyPrepare"/> is <c>prepare a</c> or <c>prepare slot</c>, and becomes one of the other steps once it
+/// has its permit.
 /// </summary>
 internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IProcedureHost
 {
@@ -34,6 +35,8 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public TimeSpan RoundTrip => TimeSpan.Zero;
 
+    public Entry? LastViews => node.LastViews;
+
     public async Task<ClientReply> RunAsync(ClientRequest step) => step switch
     {
         RangeEntities range => await ListAsync(range),
@@ -42,8 +45,13 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
             NameOf(step), () => HasMajority(step.Key) ? _ring.Apply(step) : Procedure.Failure(isUnknown: false)),
     };
 
-    public Task<ClientReply> ReadViewsAsync(TimeSpan timeout) =>
-        RunAsync(new GetEntity(HiddenKeys.Views, Quorum, timeout));
+    public async Task<ClientReply> ReadViewsAsync(TimeSpan timeout)
+    {
+        var reply = await RunAsync(new GetEntity(HiddenKeys.Views, Quorum, timeout));
+        if (reply is Stored read)
+            node.LastViews = read.Entry;
+        return reply;
+    }
 
     public Task<ClientReply?> RaiseLevelAsync(TimeSpan timeout)
     {
@@ -99,7 +107,12 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
     private async Task<ClientReply> PrepareAsync(EarlyPrepare prepare)
     {
         _ring.Prepares.Add(prepare);
-        var tag = _ring.Row(prepare.Step.Key)?.Tag;
+        var key = prepare.Step.Key;
+        var promises = await procedure.Queue(
+            $"prepare {NameOf(key)}", () => HasMajority(key) ? prepare : Procedure.Failure(isUnknown: false));
+        if (promises is ClientReply failure)
+            return failure;
+        var tag = _ring.Row(key)?.Tag;
         if (prepare.Step.Condition?.Holds(tag) == false)
             return new ConditionFailed(tag, Quorum.Ack, Quorum.From);
         var decided = new TaskCompletionSource();

@@ -24,6 +24,9 @@ internal sealed class RegisterNode(RegisterRing ring, int ordinal)
     /// <summary>What its requests have left to the background, with the timeout.</summary>
     public Dictionary<Intent, TimeSpan> LeftToAbort { get; } = [];
 
+    /// <inheritdoc cref="IProcedureHost.LastViews"/>
+    public Entry? LastViews { get; set; }
+
     public void Restart() => Slots = new SlotPool(ordinal);
 
     public Procedure Transact(params TransactionOperation[] operations) =>

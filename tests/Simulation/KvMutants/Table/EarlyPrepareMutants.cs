@@ -3,16 +3,20 @@ namespace KvMutants.Table;
 /// <summary>Bugs of a transaction's early prepares. Each is named after the rule it breaks.</summary>
 internal static class EarlyPrepareMutants
 {
-    private const string Attempt = "src/KvNode/Transactions/Rules/TransactionAttempt.cs";
+    private const string Rules = "src/KvNode/Transactions/Rules/";
+    private const string Attempt = Rules + "TransactionAttempt.cs";
+    private const string Slot = Rules + "Slot.cs";
+    private const string Step = Rules + "PreparedStep.cs";
     private const string Quorum = "src/KvNode/Ballots/BallotQuorum.cs";
     private const string Write = "src/KvNode/Ballots/ConditionalWrite.cs";
+    private const string Draft = "var draft = new CommitDraft(";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
         new(
             "verify-again",
             "A transaction keeps images of the values that it has verified before it knew of the view",
-            new Edit(Attempt, "needsImages || _pivot is not null", "_pivot is not null"))
+            new Edit(Attempt, "!overlaps || NeedsImages(views)", "!overlaps"))
         {
             Test = "CutTests.No_image_predates_a_write_that_was_acknowledged_before_the_view",
         },
@@ -61,38 +65,69 @@ internal static class EarlyPrepareMutants
         },
         new(
             "released-on-exit",
-            "The cleanup of a failed attempt waits for the attempt's own ballots",
-            new Edit(Attempt, "finally\n        {\n            ReleaseBallots();", "finally\n        {"))
+            "The cleanup of a failed commit waits for the keys' early ballots",
+            new Edit(Attempt, "prepared.Release();", "_ = prepared;"))
         {
-            Test = "PreparedStepTests.A_failure_releases_them_before_the_cleanup",
+            Test = "PreparedStepTests.A_failed_commit_releases_the_keys_before_the_cleanup",
         },
         new(
-            "released-before-waiting",
-            "A transaction holds its slot's promises while it waits for a rival that must abort it",
-            new Edit(Attempt, ", beforeWaiting: ReleaseBallots", ""))
+            "slot-never-pauses",
+            "A rival's abort waits while the slot's ballot waits for the verification",
+            new Edit(Attempt, "_ = _committing.ReleaseIfEarlyAsync();", ""))
         {
-            Test = "PreparedStepTests.The_slot_is_released_before_the_transaction_waits_for_a_rival",
+            Test = "PreparedStepTests.The_slots_ballot_waits_for_no_other_step",
         },
         new(
-            "released-before-images",
-            "A transaction holds its slot's promises while it writes images or a veto",
-            new Edit(Attempt, "needsImages || _veto.IsDue", "needsImages && _veto.IsDue"))
+            "answers-precede-promises",
+            "An answer that needs no commit waits for the slot's promises",
+            new Edit(
+                Attempt,
+                Draft,
+                "if (_committing?.IsSpent == false) await _committing.AwaitPromisesAsync();" + Draft))
         {
-            Test = "PreparedStepTests.The_slot_is_released_before_further_ballots",
+            Test = "PreparedStepTests.An_answer_that_needs_no_commit_does_not_wait_for_the_slots_promises",
+        },
+        new(
+            "cleanup-takes-ballot",
+            "The cleanup of a failed attempt waits for the slot's early ballot",
+            new Edit(Attempt, "ReopenAsync(slot.Id, _committing)", "ReopenAsync(slot.Id)"))
+        {
+            Test = "PreparedStepTests.The_cleanup_reopens_the_slot_with_the_ballot_that_it_would_have_to_wait_for",
+        },
+        new(
+            "cleanup-outlives-ballot",
+            "The cleanup gives up on the slot when the early ballot fails",
+            new Edit(Slot, "known = null;\n        }", "throw new StepFailedException(await early);\n        }"))
+        {
+            Test = "PreparedStepTests.If_that_ballot_fails_another_one_reopens_the_slot",
+        },
+        new(
+            "early-failure-is-forgotten",
+            "A step fails because its early prepare has found no majority",
+            new Edit(Step, "_earlyReply is ConditionFailed", "_earlyReply is ConditionFailed or NotEnoughReplicas"))
+        {
+            Test = "PreparedStepTests.A_failure_of_the_slots_prepare_is_forgotten_by_the_time_of_the_commit",
+        },
+        new(
+            "known-view-goes-first",
+            "Each transaction beside a snapshot wastes a verification and a ballot",
+            new Edit(Attempt, " && !NeedsImages(ViewList.In(_host.LastViews))", ""))
+        {
+            Test = "PreparedStepTests.No_step_is_wasted_once_the_node_knows_of_the_view",
         },
         new(
             "keys-prepared-last",
             "The keys' promises stay open during both round trips of a commit",
-            new Edit(Attempt, "_committing is { IsPrepared: true }", "_committing is not null"))
+            new Edit(Slot, " && await prepared.AwaitPromisesAsync()", ""))
         {
-            Test = "PreparedStepTests.A_commit_that_is_no_longer_prepared_takes_a_new_ballot_and_prepares_no_keys",
+            Test = "PreparedStepTests.Each_ballot_is_prepared_during_the_round_before_its_own",
         },
         new(
-            "early-prepares-leave-room",
-            "Early prepares take the room of the steps that they wait for",
-            new Edit("src/KvNode/Transactions/StepLimiter.cs", "limit / 2", "limit"))
+            "only-small-values-early",
+            "The keys' promises stay open while a large commit is written",
+            new Edit(Attempt, "> _host.SmallValue", "< 0"))
         {
-            Test = "PreparedStepTests.Early_prepares_leave_room_for_the_steps_that_they_wait_for",
+            Test = "PreparedStepTests.No_key_is_prepared_if_a_new_or_an_old_value_is_large",
         },
     ];
 }

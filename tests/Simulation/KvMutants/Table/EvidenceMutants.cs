@@ -38,7 +38,7 @@ internal static class EvidenceMutants
             "A transaction does not read again the keys that it only reads",
             new Edit(
                 "src/KvNode/Transactions/Rules/TransactionAttempt.cs",
-                "(key.Entry, await Reader.GetAsync(key.Key, _intent, beforeWaiting: ReleaseBallots));",
+                "(key.Entry, await Reader.GetAsync(key.Key, _intent));",
                 "(key.Entry, key.Entry);")),
         new(
             "confirmation-not-recorded",

@@ -39,7 +39,7 @@ internal sealed class MeteredRing : IDisposable
 
     public HashRing Ring => Machines[0].Node!.Replication.Ring;
 
-    public IReadOnlyList<int> ReplicasOf(Key key) => _cluster.ReplicasOf(key.ToString(), copies: 3);
+    public IReadOnlyList<int> ReplicasOf(Key key) => _cluster.ReplicasOf(KeyNames.Of(key), copies: 3);
 
     public IReadOnlyList<ReplicaSnapshot> Inspect(IEnumerable<Key> keys) =>
         new ReplicaInspector(World, _cluster).Read([.. keys.Select(key => key.ToString())]);

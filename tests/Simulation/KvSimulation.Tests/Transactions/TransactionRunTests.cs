@@ -11,7 +11,7 @@ public sealed class TransactionRunTests
         "read-only transaction: applied", "transaction: started over", "transaction: aborted by another request",
         "transaction: settled before its answer", "snapshot: with images", "snapshot: view closed",
         "progress: transaction", "progress: read beside a transaction", "progress: transactions without a node",
-        "transaction: prepared early", "transaction: early prepare lapsed",
+        "transaction: prepared early",
     ];
 
     private static readonly string[] KindsOfCrowds =

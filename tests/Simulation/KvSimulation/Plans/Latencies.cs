@@ -12,7 +12,7 @@ internal sealed record Latencies(TimeSpan RoundTrip, TimeSpan Sync, int? SlowNod
     /// <summary>A write asks for the version and is restamped; a read asks again and writes back.</summary>
     public const int PlainRounds = 4;
 
-    /// <summary>Nine that the client waits for, and those that open a slot, write images or try a ballot again.
+    /// <summary>Up to nine that the client waits for, and those that open a slot, write images or repeat a ballot.
     /// </summary>
     public const int TransactionRounds = 20;
 
