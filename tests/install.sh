@@ -18,6 +18,8 @@ has_postgres() { has initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' > /
 has_typescript() { cmp -s tests/typescript/package-lock.json "$tools/typescript/installed.json"; }
 has_axe() { cmp -s tests/axe/package-lock.json "$tools/axe/installed.json"; }
 has_js_client() { cmp -s clients/js/package-lock.json clients/js/node_modules/installed.json; }
+# A Go that is older than go.mod demands refuses this.
+has_go() { PATH=$tools/bin:$PATH GOTOOLCHAIN=local go -C clients/go list -m &> /dev/null; }
 # The system's packages serve only its own Python, which may not be the python3 on the PATH.
 has_module() { "${KV_PYTHON:-/usr/bin/python3}" -Ic "import $1" 2> /dev/null; }
 runs_on() { grep -qsx "ID=$1" /etc/os-release; }
@@ -121,6 +123,7 @@ fi
 if has micromamba; then
   missing=()
   has docker-compose || missing+=(docker-compose)
+  has_go || missing+=(go-nocgo)
   has helm || missing+=(kubernetes-helm)
   has etcd || missing+=(etcd)
   has kubectl || missing+=(kubernetes-client)

@@ -21,6 +21,9 @@ public enum Need
     /// <summary>The axe-core that tests/axe pins.</summary>
     Axe,
 
+    /// <summary><see cref="Programs.Go"/>, as recent as clients/go demands.</summary>
+    Go,
+
     /// <summary>Node.js, npm, and the packages that clients/js pins.</summary>
     JavaScript,
 

@@ -11,6 +11,10 @@ public static class Programs
         ?? Find("chromium-headless-shell")
         ?? Find("chromium") ?? Find("chromium-browser") ?? Find("google-chrome") ?? Find("chrome");
 
+    /// <summary>The downloads come first, since tests/install.sh adds Go where the system's is too old.</summary>
+    public static string? Go => SearchPath.Prepend(Downloads)
+        .Select(folder => Path.Combine(folder, "go")).FirstOrDefault(File.Exists);
+
     /// <summary>The folder with <c>initdb</c> and <c>postgres</c>.</summary>
     public static string? PostgresFolder => SearchPath.Concat(DebianPostgresFolders()).FirstOrDefault(
         folder => File.Exists(Path.Combine(folder, "initdb")) && File.Exists(Path.Combine(folder, "postgres")));

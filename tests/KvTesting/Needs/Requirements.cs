@@ -77,6 +77,9 @@ internal static class Requirements
             "Chromium (apt install chromium-headless-shell, or set KV_CHROMIUM)", () => Programs.Chromium is not null),
         [Need.Curl] = new("curl 7.84 or later (apt install curl)", Succeeds(CurlIsRecent)),
         [Need.DockerCompose] = CondaForge("docker-compose", "docker-compose"),
+        [Need.Go] = new(
+            "the Go of clients/go/go.mod, or a later one (micromamba install -c conda-forge go-nocgo)",
+            () => Programs.Go is not null && GoTool.In(GoTool.ClientFolder, "list", "-m").Try().IsSuccess),
         [Need.Helm] = Helm,
         [Need.Jq] = Apt("jq", "jq"),
         [Need.JavaScript] = new(
