@@ -1,0 +1,3 @@
+module akka.kv/client
+
+go 1.26
