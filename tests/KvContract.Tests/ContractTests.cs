@@ -25,3 +25,8 @@ public sealed class PythonTests(Rings rings) : ContractTests(rings, Driver.Pytho
 [Needs(Need.Python, Need.JavaScript)]
 [InGate]
 public sealed class PythonAsyncioTests(Rings rings) : ContractTests(rings, Driver.PythonAsyncio);
+
+[Collection(nameof(Rings))]
+[Needs(Need.Go, Need.Python, Need.JavaScript)]
+[InGate]
+public sealed class GoTests(Rings rings) : ContractTests(rings, Driver.Go);

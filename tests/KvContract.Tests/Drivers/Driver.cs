@@ -13,8 +13,10 @@ public sealed record Driver(string Name, Func<string, string[]> Prepare)
 
     public static Driver PythonAsyncio { get; } = new("Python with asyncio", _ => PythonCommand("asyncio"));
 
+    public static Driver Go { get; } = new("Go", folder => [BuildGoDriverIn(folder)]);
+
     /// <summary>Each shares a lock with those before it, and so its tests need what theirs do.</summary>
-    public static IReadOnlyList<Driver> All { get; } = [DotNet, JavaScript, Python, PythonAsyncio];
+    public static IReadOnlyList<Driver> All { get; } = [DotNet, JavaScript, Python, PythonAsyncio, Go];
 
     /// <summary>It repeats a write whose outcome is unknown.</summary>
     public static Driver Careless { get; } = new("careless", _ => ["dotnet", DotNetProgram, "--careless"]);
@@ -34,4 +36,11 @@ public sealed record Driver(string Name, Func<string, string[]> Prepare)
 
     private static string[] PythonCommand(string style) =>
         ["env", "PYTHONPATH=clients/python/src", Programs.Python, "clients/contract/driver.py", style];
+
+    private static string BuildGoDriverIn(string folder)
+    {
+        var program = Path.Combine(folder, OperatingSystem.IsWindows() ? "driver.exe" : "driver");
+        GoTool.In(Repository.PathOf("clients/contract"), "build", "-o", program, ".").Succeed();
+        return program;
+    }
 }
