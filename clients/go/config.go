@@ -47,7 +47,7 @@ type Config struct {
 
 	// MaxUploadBytes limits the bytes of the request bodies in flight to each node. Further writes queue, and a larger
 	// body goes alone. The default is 16 MiB. On a slow link, set it to what the link carries in a second, divided by
-	// the number of URLs, or a burst of writes will time out.
+	// the number of URLs, or a burst of writes will time out. A batch cuts its requests to this size too.
 	MaxUploadBytes int
 
 	// FollowNewRing lets the client go on when its URLs lead to a new ring, as after a restore. That ring may be empty,

@@ -179,7 +179,6 @@ func TestTheTimedWaitersOfADistantClientGetTurnsBesideANearRival(t *testing.T) {
 		if nearTurns.Load() < 10 || farTurns.Load() < 10 {
 			t.Errorf("the near client had %d turns, and the distant one %d", nearTurns.Load(), farTurns.Load())
 		}
-		t.Log(nearTurns.Load(), farTurns.Load())
 		want(t, "lines are left", near.lockLines.has("k") || far.lockLines.has("k"), false)
 	})
 }
