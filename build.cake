@@ -5,6 +5,7 @@
 #load "build/javascript.cake"
 #load "build/python.cake"
 #load "build/archive.cake"
+#load "build/go.cake"
 #load "build/docs.cake"
 #load "build/chart.cake"
 #load "build/release.cake"
@@ -78,6 +79,7 @@ Task("_pack").IsDependentOn("_publish").Does(() =>
 
 Task("_pack-js").Does(() => PackJavaScript(PackageVersion(), Argument("output", "artifacts/js")));
 Task("_pack-python").Does(() => PackPython(PackageVersion(), Argument("output", "artifacts/python")));
+Task("_pack-go").Does(() => PackGo(PackageVersion(), Argument("output", "artifacts/go")));
 
 Task("_docs").Does(() =>
 {
@@ -95,6 +97,7 @@ Task("test").IsDependentOn("_run-tests");
 Task("pack").IsDependentOn("_pack");
 Task("pack-js").IsDependentOn("_pack-js");
 Task("pack-python").IsDependentOn("_pack-python");
+Task("pack-go").IsDependentOn("_pack-go");
 Task("docs").IsDependentOn("_docs");
 Task("release").IsDependentOn("_release");
 Task("upload").IsDependentOn("_upload");

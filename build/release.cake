@@ -41,6 +41,7 @@ void PackRelease()
     PackChart(version, Variable("KV_IMAGE"), ReleaseFolder);
     PackJavaScript(version, ReleaseFolder);
     PackPython(version, ReleaseFolder);
+    PackGo(version, ReleaseFolder);
     PackSite(version, ReleaseFolder);
 
     Publish("KvNode", PublishedNode);

@@ -11,7 +11,7 @@ const string ClientReports = ResultsFolder + "/*.xml";
 
 var defaultLimits = Filter.Name(".Defaults.");
 var runAlone = Filter.Name("KvCluster.Tests.Health.") | Filter.Name(".JavaScript.FailoverTests.")
-    | Filter.Name(".Python.FailoverTests.");
+    | Filter.Name(".Python.FailoverTests.") | Filter.Name(".Go.FailoverTests.") | Filter.Name(".Go.SampleTests.");
 var needsBuilds = Filter.Needs("Packages", "Releases");
 var onThisSystem =
     !Filter.Trait("NotOn", OperatingSystem.IsWindows() ? "Windows" : OperatingSystem.IsMacOS() ? "MacOS" : "Linux");
@@ -101,7 +101,7 @@ void RunOtherTests(List<string> candidates, Selection selection)
             .Select(project => (Action)(() => TestPart(project, "More", FilterOf(project)))));
 
     // Beside no other ring: a table of faults runs several at once, and would starve the tests of the other lane.
-    // The failover of the JavaScript and Python clients has the users' time limits.
+    // The failover of the JavaScript, Python and Go clients has the users' time limits.
     if (hasProcesses)
         TestPart("KvCluster.Tests", "Alone", selection.Tests & runAlone);
     Compute();

@@ -45,7 +45,7 @@ static class Tiers
         Filter.Needs("Helm", "DockerCompose", "Kubernetes", "Sandboxes", "SystemdAnalyze", "Promtool");
 
     private static readonly Filter Packages =
-        Filter.Needs("Packages", "Redis", "JavaScript", "TypeScript", "Python")
+        Filter.Needs("Packages", "Redis", "JavaScript", "TypeScript", "Python", "Go")
         | (NeedsMore & Filter.Name(".Generated."));
 
     private static readonly Filter S3 = Filter.Needs("SeaweedFs");
@@ -65,7 +65,7 @@ static class Tiers
             "e2fsprogs gcc iproute2 libc6-dev nftables postgresql strace"),
         ["packages"] = new(
             Packages & !Filter.Needs("Releases"),
-            $"curl js-client nodejs redis-tools typescript {PythonTools} "
+            $"curl gcc git go-nocgo js-client libc6-dev nodejs redis-tools typescript {PythonTools} "
             + "python3-build python3-setuptools python3-venv python3-wheel")
         {
             Packs = true,
@@ -78,7 +78,7 @@ static class Tiers
 
     public static readonly Selection Gate = new(
         NeedsMore & (InGate | !Filter.Any(Areas.Values.Select(area => area.Tests))),
-        $"curl e2fsprogs git js-client nodejs postgresql redis-tools strace {PythonTools}")
+        $"curl e2fsprogs git go-nocgo js-client nodejs postgresql redis-tools strace {PythonTools}")
     {
         Packs = true,
         Releases = [LastRelease],

@@ -1,7 +1,7 @@
 // What the build says to a command that it cannot follow.
 
 const string Usage = """
-    ./build.sh [build | run | test | bench | pack | pack-js | pack-python | docs | release | upload] [arguments]
+    ./build.sh [build | run | test | bench | pack | pack-js | pack-python | pack-go | docs | release | upload] [arguments]
 
     Needs the .NET 11 SDK; on Windows, use build.cmd.
 
@@ -22,6 +22,7 @@ const string Usage = """
       pack-python
               makes the client for Python as a wheel and a source archive in artifacts/python, or in --output=FOLDER.
               It needs python3, or the Python in KV_PYTHON, with the packages build, setuptools and wheel
+      pack-go makes the client for Go as an archive of its module in artifacts/go, or in --output=FOLDER
       docs    makes the manual and the reference of the .NET packages into a site with search, in artifacts/site.
               It downloads docfx
       release gathers the packages, archives, chart, site and checksums of the commit's tag in artifacts/release.

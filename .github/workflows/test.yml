@@ -32,7 +32,7 @@ jobs:
         with:
           node-version: 26
 
-      # tests/install.sh takes ruff from conda-forge.
+      # tests/install.sh takes Go and ruff from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

@@ -36,7 +36,7 @@ public sealed class LinkTests
     // The files of past releases are frozen, and name the pages of their time.
     [Fact]
     public void Pages_that_messages_and_comments_name_exist() => AssertNone(
-        from file in SourceTree.All.Concat(SourceTree.Deployment)
+        from file in SourceTree.All.Concat(SourceTree.Deployment).Concat(SourceTree.Go)
         where !file.IsUnder("tests/Released")
         from line in file.Lines.Index()
         from path in Regex.Matches(line.Item, @"(?<!\w/)\bdocs/[\w/-]+\.\w+")

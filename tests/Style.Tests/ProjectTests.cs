@@ -27,6 +27,10 @@ public sealed class ProjectTests
         select project.At(0, "the project has no [Fact] or [Theory]"));
 
     [Fact]
+    public void The_Go_client_requires_no_other_module() =>
+        Assert.DoesNotContain("require", File.ReadAllText(Repository.PathOf("clients/go/go.mod")));
+
+    [Fact]
     public void Documents_name_targets_that_the_build_script_has()
     {
         var targets = Regex.Matches(File.ReadAllText(Repository.PathOf("build.cake")), @"(?m)^Task\(""([a-z-]+)""\)")
@@ -34,7 +38,7 @@ public sealed class ProjectTests
             .ToList();
 
         Assert.Equal(
-            ["bench", "build", "docs", "pack", "pack-js", "pack-python", "release", "run", "test", "upload"],
+            ["bench", "build", "docs", "pack", "pack-go", "pack-js", "pack-python", "release", "run", "test", "upload"],
             targets.Order());
         AssertNone(
             from document in SourceTree.All

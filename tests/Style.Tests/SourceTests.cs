@@ -12,18 +12,21 @@ public sealed class SourceTests
 
     private static IEnumerable<SourceFile> Code => SourceTree.CSharp("src", "tests", "bench");
 
+    private static IEnumerable<SourceFile> AllLanguages => Code.Concat(SourceTree.Python).Concat(SourceTree.Go);
+
     [Fact]
     public void A_file_has_at_most_400_lines() => AssertNone(
-        from file in Code.Concat(SourceTree.Python)
+        from file in AllLanguages
         where file.Lines.Count > 400
         select file.At(400, $"the file has {file.Lines.Count} lines"));
 
     [Fact]
     public void A_line_has_at_most_120_columns() => AssertNone(
-        from file in Code.Concat(SourceTree.Python)
+        from file in AllLanguages
         from line in file.Lines.Index()
-        where line.Item.Length > 120
-        select file.At(line.Index, $"the line has {line.Item.Length} columns"));
+        let columns = line.Item.Replace("\t", "    ", StringComparison.Ordinal).Length
+        where columns > 120
+        select file.At(line.Index, $"the line has {columns} columns"));
 
     [Fact]
     public void There_are_no_regions() => AssertNone(

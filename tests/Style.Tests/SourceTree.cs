@@ -27,6 +27,8 @@ internal static class SourceTree
 
     public static IReadOnlyList<SourceFile> Python => Load([".py"]);
 
+    public static IReadOnlyList<SourceFile> Go => Load([".go"]);
+
     public static IEnumerable<SourceFile> Projects(params string[] folders) =>
         All.Where(file => file.Path.EndsWith(".csproj", StringComparison.Ordinal) && folders.Any(file.IsUnder));
 

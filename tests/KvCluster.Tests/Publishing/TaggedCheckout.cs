@@ -17,6 +17,7 @@ public sealed class TaggedCheckout : IDisposable
         #load "build/javascript.cake"
         #load "build/python.cake"
         #load "build/archive.cake"
+        #load "build/go.cake"
         #load "build/docs.cake"
         #load "build/chart.cake"
         #load "build/release.cake"

@@ -4,9 +4,11 @@ namespace KvTesting.Needs;
 public enum Need
 {
     Bubblewrap,
+    CCompiler,
     Chromium,
     Curl,
     DockerCompose,
+    Git,
     Helm,
     Jq,
     OpenSsl,

@@ -59,8 +59,13 @@ internal static class Requirements
         "PID and mount namespaces (root, and in a container --privileged)", Succeeds(CanSandbox),
         Apt("bwrap", "bubblewrap"));
 
+    private static readonly Requirement CCompiler =
+        new("a C compiler (apt install gcc libc6-dev)", Succeeds(CanCompile), Linux);
+
+    private static readonly Requirement Git = Apt("git", "git");
+
     private static readonly Requirement Releases = new(
-        "the released commits (a full git clone)", Succeeds(HasReleases), Apt("git", "git"), Apt("tar", "tar"));
+        "the released commits (a full git clone)", Succeeds(HasReleases), Git, Apt("tar", "tar"));
 
     private static readonly Requirement Helm = CondaForge("helm", "kubernetes-helm");
 
@@ -73,10 +78,12 @@ internal static class Requirements
     {
         [Need.Axe] = new("axe-core (tests/install.sh, with npm)", Succeeds(HasAxe)),
         [Need.Bubblewrap] = Bubblewrap,
+        [Need.CCompiler] = CCompiler,
         [Need.Chromium] = new(
             "Chromium (apt install chromium-headless-shell, or set KV_CHROMIUM)", () => Programs.Chromium is not null),
         [Need.Curl] = new("curl 7.84 or later (apt install curl)", Succeeds(CurlIsRecent)),
         [Need.DockerCompose] = CondaForge("docker-compose", "docker-compose"),
+        [Need.Git] = Git,
         [Need.Go] = new(
             "the Go of clients/go/go.mod, or a later one (micromamba install -c conda-forge go-nocgo)",
             () => Programs.Go is not null && GoTool.In(GoTool.ClientFolder, "list", "-m").Try().IsSuccess),
@@ -106,7 +113,7 @@ internal static class Requirements
             Succeeds("hash awk cmp find grep sed xargs")),
         [Need.Terminal] = new("script (apt install bsdutils)", Has("script"), Linux),
         [Need.Releases] = Releases,
-        [Need.SlowDisks] = new("a C compiler (apt install gcc libc6-dev)", Succeeds(CanCompile), Linux),
+        [Need.SlowDisks] = CCompiler,
         [Need.Linux] = Linux,
         [Need.Ipv6] = new("IPv6 on the loopback interface", HasIpv6Loopback),
         [Need.Mounts] = new(
