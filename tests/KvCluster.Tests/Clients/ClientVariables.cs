@@ -1,3 +1,5 @@
+using CliWrap;
+
 namespace KvCluster.Tests.Clients;
 
 internal static class ClientVariables
@@ -10,4 +12,9 @@ internal static class ClientVariables
         ["KV_CA"] = cluster.Secure?.CaFile ?? "",
         ["NO_COLOR"] = "1",
     };
+
+    /// <summary>Adds those variables to the ones that the command has.</summary>
+    public static Command Against(this Command command, Cluster cluster) => command.WithEnvironmentVariables(
+        variables => variables.Set(command.EnvironmentVariables)
+            .Set(For(cluster).ToDictionary(pair => pair.Key, string? (pair) => pair.Value)));
 }

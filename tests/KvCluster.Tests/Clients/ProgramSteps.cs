@@ -32,6 +32,20 @@ internal static class ProgramSteps
         await program.Says(line);
     }
 
+    /// <summary>A step needs progress of every caller, so a pause lasts until its requests have timed out.</summary>
+    public static async Task OutlastsAKillAndAPause(this ChildProcess program, Cluster cluster)
+    {
+        await program.Repeats("started");
+        await cluster[0].Kill();
+        await program.Repeats("killed");
+        await cluster.Restart(cluster[0]);
+        await program.Repeats("restarted");
+        cluster[1].Pause();
+        await program.Repeats("paused");
+        cluster[1].Resume();
+        await program.Repeats("resumed");
+    }
+
     /// <returns>All that it has printed, once it has ended by itself.</returns>
     public static async Task<string> Finish(this ChildProcess program, int exitCode = 0)
     {

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace KvCluster.Tests.Clients;
 
-/// <summary>A call, as history.mjs and history.py write it.</summary>
+/// <summary>A call, as history.mjs, history.py and history.go write it.</summary>
 internal sealed record RecordedCall(
     int Client, string Kind, string Key, string? Value, string? IfVersion, string Outcome, int? Status,
     string? Version, long Start, long End)

@@ -19,8 +19,7 @@ public sealed class ClientSuiteTests(SharedRing ring)
     public Task The_tests_of_the_client_pass()
     {
         var report = Repository.PathOf("artifacts/test-results/javascript.xml");
-        var variables = ClientVariables.For(ring.Cluster).ToDictionary(pair => pair.Key, string? (pair) => pair.Value);
         return Npm.In(Npm.ClientFolder, "test", "--", "--reporter=dot", "--reporter=junit", $"--outputFile={report}")
-            .WithEnvironmentVariables(variables).MustPass();
+            .Against(ring.Cluster).MustPass();
     }
 }

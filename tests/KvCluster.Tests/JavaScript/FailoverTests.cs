@@ -42,23 +42,14 @@ public sealed class FailoverTests(UserProject project, ITestOutputHelper output)
         await RecordedCall.MustBeLinearizable(Path.Combine(project.Folder, "history.json"));
     }
 
-    /// <summary>A step needs progress of every caller, so a pause lasts until its requests have timed out.</summary>
     [Fact]
     public async Task A_history_of_calls_that_share_requests_is_linearizable_across_a_kill_and_a_pause()
     {
         await project.Installed;
         using var cluster = await Cluster.Start(new RingOptions { JoinsCluster = false });
         using var program = project.Start(ClientVariables.For(cluster), "sharing.mjs");
-        await program.Repeats("started");
 
-        await cluster[0].Kill();
-        await program.Repeats("killed");
-        await cluster.Restart(cluster[0]);
-        await program.Repeats("restarted");
-        cluster[1].Pause();
-        await program.Repeats("paused");
-        cluster[1].Resume();
-        await program.Repeats("resumed");
+        await program.OutlastsAKillAndAPause(cluster);
 
         output.WriteLine(await program.Finish());
         await RecordedCall.MustBeLinearizable(Path.Combine(project.Folder, "history.json"));

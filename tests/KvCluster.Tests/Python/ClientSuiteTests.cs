@@ -38,9 +38,8 @@ public sealed class ClientSuiteTests(SharedRing ring)
     public Task The_tests_of_the_client_pass(string folder)
     {
         var report = Repository.PathOf($"artifacts/test-results/python-{folder}.xml");
-        var variables = ClientVariables.For(ring.Cluster).ToDictionary(pair => pair.Key, string? (pair) => pair.Value);
         return Run(Programs.Python, "-m", "pytest", "-q", $"--junitxml={report}", $"tests/{folder}")
-            .WithEnvironmentVariables(variables).MustPass();
+            .Against(ring.Cluster).MustPass();
     }
 
     private static Command Run(string program, params string[] arguments) =>
