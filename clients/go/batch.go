@@ -42,17 +42,20 @@ func (c *Client) Batch(ctx context.Context, ops ...Op) ([]Result, error) {
 			}
 		}
 	}
-	return results, summarize(ctx, results)
+	return results, summarize(results, interruption(ctx, c.life))
 }
 
 // summarize does not wrap an operation's error, whose outcome would be mistaken for that of the whole batch.
-func summarize(ctx context.Context, results []Result) error {
+func summarize(results []Result, stop *Error) error {
 	first := slices.IndexFunc(results, func(r Result) bool { return r.Err != nil })
 	if first < 0 {
 		return nil
 	}
 	err := fmt.Errorf("%w: operation %d is the first that has failed: %v", ErrIncomplete, first, results[first].Err)
-	return errors.Join(err, ctx.Err())
+	if stop != nil {
+		return errors.Join(err, stop.cause)
+	}
+	return err
 }
 
 // A batchItem is one operation, and what its attempts have brought so far.

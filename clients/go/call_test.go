@@ -63,6 +63,7 @@ func TestCloseEndsCalls(t *testing.T) {
 		wantErr(t, errOf(client.Put(t.Context(), "k", nil)), ErrOutcomeUnknown, ErrClosed)
 		wantErr(t, errOf(client.Put(t.Context(), "k", nil)), ErrRefused, ErrClosed)
 		wantErr(t, errOf(client.Lock(t.Context(), "k")), ErrRefused, ErrClosed)
+		wantErr(t, errOf(client.Batch(t.Context(), OpGet("k"))), ErrIncomplete, ErrClosed)
 	})
 }
 

@@ -72,8 +72,10 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	c.AllowPlainAPIKey = c.AllowPlainAPIKey || os.Getenv("KV_PLAIN_API_KEY") == "on"
 	c.CAFile = cmp.Or(c.CAFile, os.Getenv("KV_CA"))
-	c.Timeout = cmp.Or(c.Timeout, 15*time.Second)
-	c.AttemptTimeout = cmp.Or(c.AttemptTimeout, 5*time.Second)
+	// Sums and multiples of Forever would overflow.
+	const year = 365 * 24 * time.Hour
+	c.Timeout = min(cmp.Or(c.Timeout, 15*time.Second), year)
+	c.AttemptTimeout = min(cmp.Or(c.AttemptTimeout, 5*time.Second), year)
 	c.WatchIdleTimeout = cmp.Or(c.WatchIdleTimeout, 15*time.Second)
 	c.MaxCalls = cmp.Or(c.MaxCalls, 64)
 	c.MaxUploadBytes = cmp.Or(c.MaxUploadBytes, 16<<20)

@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"context"
 	"net/http"
 	"strings"
 	"testing"
@@ -85,4 +86,13 @@ func TestATimeToLiveIsRoundedUp(t *testing.T) {
 	for ttl, text := range map[time.Duration]string{1: "1ms", time.Second: "1000ms", Forever: "0ms"} {
 		want(t, ttl.String(), options{WithTTL(ttl)}.ttl(), text)
 	}
+}
+
+func TestTheTimeoutsMayBeForever(t *testing.T) {
+	url := serve(t, func(w http.ResponseWriter, _ *http.Request) { w.Write([]byte(`{"deleted":1}`)) })
+	client := newQuietClient(t, Config{URLs: []string{url}, Timeout: Forever, AttemptTimeout: Forever})
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+
+	want(t, "deleted", must(client.DeletePrefix(ctx, "p"))(t), 1)
 }

@@ -50,7 +50,9 @@ func (c *Client) list(ctx context.Context, prefix, values string, opts options, 
 			return err
 		}
 		for _, entry := range page.Entries {
-			if !yield(entry) {
+			if e := interruption(ctx, c.life); e != nil {
+				return e
+			} else if !yield(entry) {
 				return nil
 			}
 		}

@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"context"
 	"io"
 	"net/http"
 	"strings"
@@ -65,5 +66,25 @@ func TestADeletionThatFailsAfterAPageDoesNotClaimThatNothingWasWritten(t *testin
 
 		wantErr(t, err, ErrOutcomeUnknown)
 		want(t, "deleted", deleted, 7)
+	})
+}
+
+func TestAListingEndsWithItsContextWithinAPage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		client := connect(t, Config{}, switchTo(func(w http.ResponseWriter, _ *http.Request) {
+			io.WriteString(w, `{"entries":[{"key":"a"},{"key":"b"}]}`)
+		}))
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+
+		var keys string
+		var last error
+		for key, err := range client.Keys(ctx, "") {
+			keys, last = keys+key, err
+			cancel()
+		}
+
+		want(t, "keys", keys, "a")
+		wantErr(t, last, context.Canceled)
 	})
 }

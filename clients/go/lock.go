@@ -63,13 +63,18 @@ func (l *Lock) Context() context.Context { return lockContext{l.ctx, l} }
 // Unlock ends the lock's context, and frees the key unless another holder has it. If that fails, call it again, or let
 // the key expire. It may go on for a second after ctx has ended, and works after [Client.Close], so a deferred Unlock
 // frees the key during a shutdown too.
+//
+// Its error is always [ErrOutcomeUnknown]. Joined with that of your work, [ErrNotApplied] would invite a repeat.
 func (l *Lock) Unlock(ctx context.Context) error {
 	l.end(nil)
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	late, cancel := withGrace(ctx, lockGrace)
 	defer cancel()
-	return l.record.remove(late, min(l.record.client.config.Timeout, l.record.ttl))
+	if e, ok := errors.AsType[*Error](l.record.remove(late, min(l.record.client.config.Timeout, l.record.ttl))); ok {
+		return e.recast(ErrOutcomeUnknown, "the lock "+l.record.key+" may stay taken until it expires")
+	}
+	return nil
 }
 
 // A lockContext looks at the clock itself, since the lock's timer fires late in a process that was paused.

@@ -2,6 +2,7 @@ package kv
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"regexp"
 	"sync"
@@ -190,4 +191,16 @@ func takeTurn(ctx context.Context, client *Client, work time.Duration) error {
 	}
 	time.Sleep(work)
 	return lock.Unlock(ctx)
+}
+
+func TestAFailedUnlockDoesNotPassForTheOutcomeOfTheWork(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		url := switchTo(newFakeNode().ServeHTTP)
+		client := connect(t, Config{}, url)
+		lock := must(client.Lock(t.Context(), "lock"))(t)
+		_, err := client.Put(lock.Context(), "k", nil)
+		url.set(func(w http.ResponseWriter, _ *http.Request) { fail(w, 503, "unavailable") })
+
+		wantErr(t, errors.Join(err, lock.Unlock(t.Context())), ErrOutcomeUnknown)
+	})
 }

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// smallBody fits the transport's buffer, and so is copied before a node can answer.
+	// smallBody is the size up to which a body is copied, and not lent.
 	smallBody = 2 << 10
 	// maxTrustedLength limits the memory that a Content-Length alone can claim.
 	maxTrustedLength = 16 << 20
@@ -65,6 +65,8 @@ func (t *transfer) roundTrip(r *request, ring string) (*http.Response, error) {
 	if body := r.body; len(body) > 0 {
 		if len(body) > smallBody {
 			t.upload = new(loan)
+		} else {
+			body = bytes.Clone(body)
 		}
 		req.GetBody = func() (io.ReadCloser, error) { return t.upload.reader(body), nil }
 		req.Body, req.ContentLength = t.upload.reader(body), int64(len(body))

@@ -120,3 +120,20 @@ func TestTheRingsCAIsTrustedAndHTTP2IsNotUsed(t *testing.T) {
 	entry := must(newQuietClient(t, config).Get(t.Context(), "k"))(t)
 	want(t, "request", string(entry.Value), "HTTP/1.1 Bearer secret /behind/proxy/v0/entity")
 }
+
+// Under -race, this fails if the transport still reads the value, whose end the key has pushed out of the first packet.
+func TestASmallValueIsFreeAfterAnEarlyRefusal(t *testing.T) {
+	url := serve(t, func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Connection", "close")
+		fail(w, 403, "forbidden")
+	})
+	client := newQuietClient(t, Config{URLs: []string{url}})
+	value := make([]byte, smallBody)
+	for range 200 {
+		if _, err := client.Put(t.Context(), strings.Repeat("é", 512), value); err == nil {
+			t.Fatal("the put has succeeded")
+		}
+		copy(value, "next")
+		copy(value[smallBody-4:], "next")
+	}
+}

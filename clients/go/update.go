@@ -23,7 +23,8 @@ type UpdateFunc func(current Entry) ([]byte, error)
 // Update changes a value atomically, and returns the key's new state. It keeps the expiry, unless you pass [WithTTL].
 //
 // It calls change again whenever another writer comes first, and fails with [ErrUnavailable] if that goes on for
-// [Config.Timeout]. After a conflict, the client's updates of that key take turns, so keep change short.
+// [Config.Timeout]. After a conflict, the client's updates of that key take turns, so keep change short, and start no
+// other update in it. A change that takes almost the whole timeout loses its turn.
 func (c *Client) Update(ctx context.Context, key string, change UpdateFunc, opts ...Option) (Entry, error) {
 	if err := options(opts).check("Update", key, optTTL); err != nil {
 		return Entry{}, err
@@ -74,28 +75,39 @@ type sighting struct {
 	askedAt time.Time
 }
 
-func (u *update) takeTurn(ctx context.Context, line *line[sighting], joinedAt time.Time) (Entry, bool, error) {
-	served := false
-	defer func() { line.turn.leave(1, served) }()
+func (u update) takeTurn(ctx context.Context, line *line[sighting], joinedAt time.Time) (Entry, bool, error) {
+	last, hasTurn, served := line.shared, true, false
+	defer func() {
+		if hasTurn {
+			line.shared = last
+			line.turn.leave(1, served)
+		}
+	}()
+	// The function may be waiting for an update behind it. So the turn passes on just before those would give up.
+	change := u.change
+	u.change = func(current Entry) ([]byte, error) {
+		overdue := time.AfterFunc(u.client.config.Timeout/10*9, func() { line.turn.leave(1, true) })
+		defer func() { hasTurn = overdue.Stop() }()
+		return change(current)
+	}
 
 	// A sighting from after this call has joined is as good as a read of its own.
-	last := &line.shared
 	if !last.askedAt.After(joinedAt) {
 		askedAt := time.Now()
 		current, err := u.client.lookUp(ctx, u.key, getRequest(u.key))
 		if err != nil {
 			return Entry{}, true, err
 		}
-		*last = sighting{current, askedAt}
+		last = sighting{current, askedAt}
 	}
-	entry, done, err := u.try(ctx, copyOf(last.entry), last)
+	entry, done, err := u.try(ctx, copyOf(last.entry), &last)
 	served = done && !errors.Is(err, ErrUnavailable) && !errors.Is(err, ErrOutcomeUnknown)
 	return entry, done, err
 }
 
 // try writes the change unless another writer has come first, and reports whether the update is over. In a turn, it
 // replaces the line's last sighting; outside one, last is nil.
-func (u *update) try(ctx context.Context, current Entry, last *sighting) (entry Entry, done bool, err error) {
+func (u update) try(ctx context.Context, current Entry, last *sighting) (entry Entry, done bool, err error) {
 	value, err := u.change(current)
 	deletes := errors.Is(err, DeleteKey)
 	switch {
@@ -118,7 +130,7 @@ func (u *update) try(ctx context.Context, current Entry, last *sighting) (entry 
 	return entry, !errors.Is(err, ErrConflict), err
 }
 
-func (u *update) write(ctx context.Context, over Version, value []byte, deletes bool) (Entry, error) {
+func (u update) write(ctx context.Context, over Version, value []byte, deletes bool) (Entry, error) {
 	if deletes {
 		_, err := u.client.send(ctx, deleteRequest(u.key, IfVersion(over)))
 		return Entry{Key: u.key}, err

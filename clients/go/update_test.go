@@ -69,15 +69,6 @@ func TestAFunctionThatFailsOrPanicsPassesItsTurnOn(t *testing.T) {
 		client := connect(t, Config{}, newFakeNode())
 		client.updateLines.join("k")
 		own := errors.New("the function's own")
-		inTurn := func(second func() error) UpdateFunc {
-			calls := 0
-			return func(Entry) ([]byte, error) {
-				if calls++; calls == 1 {
-					return nil, nil
-				}
-				return nil, second()
-			}
-		}
 
 		want(t, "error", errOf(client.Update(t.Context(), "k", inTurn(func() error { return own }))), own)
 		func() {
@@ -87,4 +78,48 @@ func TestAFunctionThatFailsOrPanicsPassesItsTurnOn(t *testing.T) {
 
 		must(client.Update(t.Context(), "k", appendByte))(t)
 	})
+}
+
+func TestAFunctionThatIsStuckLosesItsTurn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		client := connect(t, Config{}, newFakeNode())
+		client.updateLines.join("k")
+		var calls sync.WaitGroup
+		calls.Go(func() {
+			stuck := inTurn(func() error { time.Sleep(time.Hour); return SkipWrite })
+			wantOK(t, errOf(client.Update(t.Context(), "k", stuck)))
+		})
+		synctest.Wait()
+
+		for range 3 {
+			calls.Go(func() { wantOK(t, errOf(client.Update(t.Context(), "k", appendByte))) })
+		}
+		calls.Wait()
+
+		want(t, "value", string(must(client.Update(t.Context(), "k", appendByte))(t).Value), "vvvv")
+		want(t, "turns taken", client.updateLines.join("k").turn.load, 0)
+	})
+}
+
+func TestAnUpdateWithinAnUpdateOfTheSameKeySucceeds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		client := connect(t, Config{}, newFakeNode())
+		client.updateLines.join("k")
+		nested := sync.OnceValue(func() error { return errOf(client.Update(t.Context(), "k", appendByte)) })
+
+		wantOK(t, errOf(client.Update(t.Context(), "k", inTurn(nested))))
+
+		want(t, "value", string(must(client.Get(t.Context(), "k"))(t).Value), "vv")
+	})
+}
+
+// inTurn appends a byte. From its second call on, which is in a turn if the key has a line, it runs the step first.
+func inTurn(step func() error) UpdateFunc {
+	calls := 0
+	return func(e Entry) (value []byte, err error) {
+		if calls++; calls > 1 {
+			err = step()
+		}
+		return append(e.Value, 'v'), err
+	}
 }
