@@ -12,10 +12,11 @@ internal sealed class View : IAsyncDisposable
     private static readonly TimeSpan RenewalInterval = Lifetime / 4;
     private static readonly TimeSpan ClosingLimit = TimeSpan.FromSeconds(15);
 
-    private static readonly ListingForm<(string Key, bool WasAbsent)> ImageKeys = new("images=1", page =>
+    private static readonly ListingForm<(string Key, KvVersion? Version)> ImageKeys = new("images=1", page =>
     [
-        .. (page.Absent ?? throw new InvalidDataException("It is too old to list images")).Select(key => (key, true)),
-        .. page.Entries.Select(entry => (entry.Key, false)),
+        .. (page.Absent ?? throw new InvalidDataException("It is too old to list images"))
+            .Select(key => (key, (KvVersion?)null)),
+        .. page.Entries.Select(entry => (entry.Key, (KvVersion?)Wire.VersionOf(entry.Version))),
     ]);
 
     private readonly CancellationTokenSource _stop = new();
@@ -42,10 +43,10 @@ internal sealed class View : IAsyncDisposable
         new Listing<KvEntry>(_ring, _prefix, ListingForm.Entries, _id) { WaitsForAll = true }
             .ReadAheadAsync(after: null);
 
-    /// <summary>The keys that transactions have written since it opened, and whether the first found none.</summary>
+    /// <summary>The keys that transactions have written since it opened, and what the first found, if any.</summary>
     /// <inheritdoc cref="ListAsync"/>
-    public IAsyncEnumerable<(string Key, bool WasAbsent)> ListImagesAsync() =>
-        new Listing<(string, bool)>(_ring, _prefix, ImageKeys, _id).ReadAheadAsync(after: null);
+    public IAsyncEnumerable<(string Key, KvVersion? Version)> ListImagesAsync() =>
+        new Listing<(string, KvVersion?)>(_ring, _prefix, ImageKeys, _id).ReadAheadAsync(after: null);
 
     /// <summary>Blocks, for a process that is about to end.</summary>
     public void Close(TimeSpan limit)

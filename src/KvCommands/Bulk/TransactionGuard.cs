@@ -17,6 +17,7 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
     /// <summary>Hashes, since the keys of a whole ring may not fit into memory.</summary>
     private readonly List<long> _covered = [];
 
+    private readonly Dictionary<long, KvVersion> _createdAs = [];
     private readonly List<string> _prefixes = [];
 
     private volatile View[] _views = [];
@@ -43,10 +44,14 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
     }
 
     /// <summary>Notes a key that the command writes.</summary>
-    public void Cover(string key)
+    /// <param name="createdAs">The version with which it has created the key, if that is known.</param>
+    public void Cover(string key, KvVersion? createdAs = null)
     {
-        if (HasView)
-            _covered.Add(HashOf(key));
+        if (!HasView)
+            return;
+        _covered.Add(HashOf(key));
+        if (createdAs is { } version)
+            _createdAs[_covered[^1]] = version;
     }
 
     /// <summary>Notes an entry that the command writes, and passes it on.</summary>
@@ -58,7 +63,8 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
 
     /// <summary>Call it after the last write.</summary>
     /// <param name="overwrites">
-    /// False if the keys were only created. A transaction that has found a value then came after the command's write.
+    /// False if the keys were only created. A transaction that has found a value then counts as later than the
+    /// command's write, unless that value is known to be older.
     /// </param>
     /// <returns>The covered keys that transactions have written, perhaps before the command did.</returns>
     /// <exception cref="CommandFailure">The ring cannot tell.</exception>
@@ -80,13 +86,16 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
         try
         {
             return await _views.ToAsyncEnumerable().SelectMany(view => view.ListImagesAsync())
-                .Where(image => (overwrites || image.WasAbsent) && _covered.BinarySearch(HashOf(image.Key)) >= 0)
+                .Where(image => IsContested(HashOf(image.Key), image.Version))
                 .Select(image => image.Key).Distinct().ToListAsync();
         }
         catch (KvRefusedException e) when (e.ProblemType == View.ClosedProblem)
         {
             throw Closed(e);
         }
+
+        bool IsContested(long key, KvVersion? found) => _covered.BinarySearch(key) >= 0
+            && (overwrites || found is null || found < _createdAs.GetValueOrDefault(key));
     }
 
     /// <inheritdoc cref="FindContestedAsync"/>

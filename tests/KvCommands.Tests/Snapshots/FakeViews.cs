@@ -22,6 +22,9 @@ internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
     /// <summary>What every view lists as its images: each key, and whether it had no value.</summary>
     public ConcurrentDictionary<string, bool> Images { get; } = new();
 
+    /// <summary>Of every image with a value. The ring gives each put the version 1.</summary>
+    public int ImageVersion { get; set; } = 1;
+
     /// <summary>The calls so far to <c>/v0/view</c>.</summary>
     public IEnumerable<string> Calls => _calls;
 
@@ -65,7 +68,8 @@ internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
 
     private HttpResponseMessage ImagePage() => Answer(200, new
     {
-        entries = Images.Where(image => !image.Value).Select(image => new { image.Key, version = $"{1:x16}" }),
+        entries = Images.Where(image => !image.Value)
+            .Select(image => new { image.Key, version = $"{ImageVersion:x16}" }),
         absent = Images.Where(image => image.Value).Select(image => image.Key),
     });
 

@@ -126,6 +126,19 @@ public sealed class RevertTests : ArchiveTest
         Assert.Equal("leave\tk/before\tchanged meanwhile", _printed[^1]);
     }
 
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(1, 0)]
+    [InlineData(2, 0)]
+    public async Task A_created_key_is_reported_if_a_transaction_has_found_an_older_value(int version, int left)
+    {
+        var at = await Archive("k/job=1");
+        // After the listing, a client has put the key, and a transaction has deleted it again.
+        (TargetViews.AreNeeded, TargetViews.Images["k/job"], TargetViews.ImageVersion) = (true, false, version);
+
+        Assert.Equal(left, (await Revert(at)).Left);
+    }
+
     [Fact]
     public async Task A_first_transaction_before_the_last_write_is_no_success()
     {
