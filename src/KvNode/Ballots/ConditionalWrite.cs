@@ -6,15 +6,10 @@ namespace KvNode.Ballots;
 /// <summary>
 /// The rules of one PATCH, one conditional PUT or DELETE, or a plain one that has met a promise. It waits for the
 /// key's turn on this node, and holds a <see cref="BallotSeries"/> until one ballot has an outcome or time is up.
-/// <see cref="BallotQuorum"/> decides each step of a ballot.
+/// <see cref="Ballots.Opening"/> decides how each try begins, and <see cref="BallotQuorum"/> each step of a ballot.
 /// </summary>
 internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
 {
-    private const string Apart =
-        "no peer has answered this node since it started, or it is still restamping provisional writes";
-
-    private const string Released = "the early prepare was released";
-
     private readonly BallotSeries _ballots = new(host, clock);
     private Turn? _turn;
 
@@ -30,13 +25,12 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
     /// <summary>Whether the present pause is for this node's copy.</summary>
     private bool _awaitsCopy;
 
-    /// <summary>Until then the request lets another node's ballot go first; null = it has met none yet.</summary>
-    private TimeSpan? _yieldsUntil;
-
     public ConditionalStage Stage { get; private set; }
 
     /// <summary>What this request, or one before it, has last found out about the key.</summary>
     public Observation? Observation { get; private set; }
+
+    private Opening Opening => field ??= new Opening(host, clock, _ballots);
 
     public void Start()
     {
@@ -179,28 +173,26 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
     private void Begin(LocalCopy? copy = null)
     {
         _awaitsCopy = false;
-        // A read may refuse only a request that has sent no entry and held no ballot. The request's own entry may have
-        // made the condition false, and it takes another ballot to end the claims of its last one.
-        var isFirstTry = !host.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
         _arrivals = host.Queues.Arrivals;
-        if (isFirstTry && Observation?.RefusalOf(_turn!.Number, host.Request) is { } refusal)
-            Answer(refusal);
-        // A released ballot goes on only while it has promises to close.
-        else if (host.Permit == Permit.Withdrawn && _ballots.Last is not { Quorum.Lifted: null })
-            Refuse(Released);
-        else if (clock.IsApart)
-            Refuse(Apart);
-        else if (host.IsClosing && _ballots.Last is { } last && host.IsPromiseHandled(last.Quorum.Ballot))
-            Fail("a later write closes the promise");
-        // The doubt usually ends during the first prepare, and without a majority that fails at once.
-        else if (clock.MustWait(host.Request) && _ballots.Last is not null)
-            Pause(IWriteClock.Recheck);
-        else if (!isFirstTry || host.Request is AmendEntity || host.Request.Key.IsHidden)
-            Vote();
-        else if (Yields(host.Now))
-            Pause(BallotPause.Shortest);
-        else
-            Open(copy ?? host.FindCopy());
+        switch (Opening.Choose(Observation, _turn, copy))
+        {
+            case FirstStep.Answer(var reply):
+                Answer(reply);
+                break;
+            case FirstStep.Pause(var pause):
+                Pause(pause);
+                break;
+            case FirstStep.LoadCopy:
+                LoadCopy();
+                break;
+            case FirstStep.Read:
+                Stage = ConditionalStage.Reading;
+                host.Read();
+                break;
+            case FirstStep.Vote:
+                Vote();
+                break;
+        }
     }
 
     /// <summary>
@@ -215,38 +207,12 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
         host.SetAlarm(pause);
     }
 
-    /// <summary>
-    /// Whether to wait for another node's ballot. That ballot will probably make the condition false, and a read can
-    /// then refuse this request.
-    /// </summary>
-    private bool Yields(TimeSpan now) => host.Request.Condition is not null && host.IsContended
-        && now < (_yieldsUntil ??= now + host.Settings.Patience);
-
-    /// <summary>Chooses by this node's copy whether a quorum read precedes the first ballot.</summary>
-    private void Open(LocalCopy copy)
-    {
-        if (copy.IsOnDisk && host.Request.Condition is not null)
-            LoadCopy();
-        else if (!host.TryCharge(copy.Entry))
-            Refuse(MemoryLease.Refusal);
-        else if (Precheck.IsNeeded(host.Request, copy, clock.ExpiryTime))
-            Read();
-        else
-            Vote();
-    }
-
     /// <summary>The copy usually spares the quorum read. If it is slow to come, that read is made after all.</summary>
     private void LoadCopy()
     {
         _awaitsCopy = true;
         Pause(host.Settings.Patience);
         host.LoadCopy();
-    }
-
-    private void Read()
-    {
-        Stage = ConditionalStage.Reading;
-        host.Read();
     }
 
     private void Vote()
@@ -324,7 +290,7 @@ internal sealed class ConditionalWrite(IBallotHost host, IWriteClock clock)
         host.ClearAlarm();
         ballot.Lift();
         if (ballot.Quorum.Permit == Permit.Withdrawn)
-            Refuse(Released);
+            Refuse(Opening.Released);
         else
             Decide();
     }

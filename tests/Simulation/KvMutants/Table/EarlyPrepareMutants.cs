@@ -5,6 +5,7 @@ internal static class EarlyPrepareMutants
 {
     private const string Rules = "src/KvNode/Transactions/Rules/";
     private const string Attempt = Rules + "TransactionAttempt.cs";
+    private const string Conclusion = Rules + "Conclusion.cs";
     private const string Slot = Rules + "Slot.cs";
     private const string Step = Rules + "PreparedStep.cs";
     private const string Quorum = "src/KvNode/Ballots/BallotQuorum.cs";
@@ -52,7 +53,7 @@ internal static class EarlyPrepareMutants
         new(
             "release-closes-promises",
             "A released ballot that is outbid leaves its promises open",
-            new Edit(Write, " && _ballots.Last is not { Quorum.Lifted: null }", ""))
+            new Edit("src/KvNode/Ballots/Opening.cs", " && ballots.Last is not { Quorum.Lifted: null }", ""))
         {
             Test = "EarlyPrepareTests.A_released_ballot_only_closes_its_promises",
         },
@@ -66,31 +67,32 @@ internal static class EarlyPrepareMutants
         new(
             "released-on-exit",
             "The cleanup of a failed commit waits for the keys' early ballots",
-            new Edit(Attempt, "prepared.Release();", "_ = prepared;"))
+            new Edit(Conclusion, "prepared.Release();", "_ = prepared;"))
         {
             Test = "PreparedStepTests.A_failed_commit_releases_the_keys_before_the_cleanup",
         },
         new(
             "slot-never-pauses",
             "A rival's abort waits while the slot's ballot waits for the verification",
-            new Edit(Attempt, "_ = _committing.ReleaseIfEarlyAsync();", ""))
+            new Edit(Conclusion, "_ = _committing.ReleaseIfEarlyAsync();", ""))
         {
             Test = "PreparedStepTests.The_slots_ballot_waits_for_no_other_step",
         },
         new(
             "answers-precede-promises",
             "An answer that needs no commit waits for the slot's promises",
+            new Edit(Conclusion, "private Slot Slot", "public PreparedStep? Step => _committing; private Slot Slot"),
             new Edit(
                 Attempt,
                 Draft,
-                "if (_committing?.IsSpent == false) await _committing.AwaitPromisesAsync();" + Draft))
+                "if (_conclusion?.Step is { IsSpent: false } step) await step.AwaitPromisesAsync();" + Draft))
         {
             Test = "PreparedStepTests.An_answer_that_needs_no_commit_does_not_wait_for_the_slots_promises",
         },
         new(
             "cleanup-takes-ballot",
             "The cleanup of a failed attempt waits for the slot's early ballot",
-            new Edit(Attempt, "ReopenAsync(slot.Id, _committing)", "ReopenAsync(slot.Id)"))
+            new Edit(Conclusion, "ReopenAsync(_slot.Id, _committing)", "ReopenAsync(_slot.Id)"))
         {
             Test = "PreparedStepTests.The_cleanup_reopens_the_slot_with_the_ballot_that_it_would_have_to_wait_for",
         },
@@ -125,7 +127,7 @@ internal static class EarlyPrepareMutants
         new(
             "only-small-values-early",
             "The keys' promises stay open while a large commit is written",
-            new Edit(Attempt, "> _host.SmallValue", "< 0"))
+            new Edit(Conclusion, "> _host.SmallValue", "< 0"))
         {
             Test = "PreparedStepTests.No_key_is_prepared_if_a_new_or_an_old_value_is_large",
         },

@@ -51,7 +51,7 @@ internal static class GroupMutants
         new(
             "expired-stays-out",
             "A transaction is committed after it was answered as not applied",
-            new Edit(Attempt, "transaction => transaction.IsAnswered", "transaction => false"))
+            new Edit(Rules + "Conclusion.cs", "transaction => transaction.IsAnswered", "transaction => false"))
         {
             Test = "QueuedTransactionTests.A_transaction_is_answered_at_its_own_deadline_and_that_answer_stays_true",
         },

@@ -4,7 +4,7 @@ namespace KvMutants.Table;
 internal static class OutcomeMutants
 {
     private const string Rules = "src/KvNode/Transactions/Rules/";
-    private const string Attempt = Rules + "TransactionAttempt.cs";
+    private const string Conclusion = Rules + "Conclusion.cs";
     private const string Slot = Rules + "Slot.cs";
     private const string Outcomes = Rules + "Outcomes.cs";
     private const string Outcome = Rules + "Outcome.cs";
@@ -49,7 +49,7 @@ internal static class OutcomeMutants
         new(
             "id-used-once",
             "The id of a transaction that has not committed is used again",
-            new Edit(Attempt, "id = await new Slot(", "id = !MayBeCommitted ? slot.Id : await new Slot("))
+            new Edit(Conclusion, "id = await new Slot(", "id = !MayBeCommitted ? _slot.Id : await new Slot("))
         {
             Test = "OutcomeTests.A_late_cleanup_spares_the_next_transaction_of_its_slot",
         },
@@ -63,7 +63,7 @@ internal static class OutcomeMutants
         new(
             "unknown-stays",
             "A commit with an unknown outcome is taken for refused",
-            new Edit(Attempt, "reply is null", "reply is not Written"))
+            new Edit(Conclusion, "reply is null", "reply is not Written"))
         {
             Test = "OutcomeTests.A_commit_with_an_unknown_outcome_is_neither_undone_nor_repeated",
         },
@@ -92,7 +92,7 @@ internal static class OutcomeMutants
         new(
             "settle-before-answer",
             "The client is answered before the commit is settled",
-            new Edit(Attempt, "key.MayHaveIntent && key.IsReady", "false"))
+            new Edit(Conclusion, "key.MayHaveIntent && key.IsReady", "false"))
         {
             Test = "OutcomeTests.What_is_acknowledged_is_in_the_rows_that_a_backup_copies",
         },

@@ -35,8 +35,8 @@ internal static class VetoMutants
         Drawn(
             "veto-before-commit",
             "A transaction casts its veto after it has committed",
-            new Edit(Attempt, "!await CommitAsync(draft)", "!made"),
-            new Edit(Attempt, Cast, $"var made = await CommitAsync(draft); await _host.{Stall};" + Cast)),
+            new Edit(Attempt, "!await _conclusion!.CommitAsync(draft)", "!made"),
+            new Edit(Attempt, Cast, $"var made = await _conclusion!.CommitAsync(draft); await _host.{Stall};" + Cast)),
         Drawn(
             "veto-takes-new-tag",
             "A veto leaves the tag of an earlier one",

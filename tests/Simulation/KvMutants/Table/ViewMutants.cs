@@ -49,8 +49,8 @@ internal static class ViewMutants
         new(
             "image-before-commit",
             "A transaction keeps its images after it has committed",
-            new Edit(Attempt, "!await CommitAsync(draft)", "!made"),
-            new Edit(Attempt, Keep, "var made = await CommitAsync(draft);" + Keep))
+            new Edit(Attempt, "!await _conclusion!.CommitAsync(draft)", "!made"),
+            new Edit(Attempt, Keep, "var made = await _conclusion!.CommitAsync(draft);" + Keep))
         {
             Test = "CutTests.No_new_value_shows_before_its_image_is_there",
         },
