@@ -17,7 +17,7 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
     /// <summary>Hashes, since the keys of a whole ring may not fit into memory.</summary>
     private readonly List<long> _covered = [];
 
-    private readonly Dictionary<long, KvVersion> _createdAs = [];
+    private readonly List<(long Key, KvVersion Version)> _created = [];
     private readonly List<string> _prefixes = [];
 
     private volatile View[] _views = [];
@@ -44,14 +44,10 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
     }
 
     /// <summary>Notes a key that the command writes.</summary>
-    /// <param name="createdAs">The version with which it has created the key, if that is known.</param>
-    public void Cover(string key, KvVersion? createdAs = null)
+    public void Cover(string key)
     {
-        if (!HasView)
-            return;
-        _covered.Add(HashOf(key));
-        if (createdAs is { } version)
-            _createdAs[_covered[^1]] = version;
+        if (HasView)
+            _covered.Add(HashOf(key));
     }
 
     /// <summary>Notes an entry that the command writes, and passes it on.</summary>
@@ -61,10 +57,17 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
         return item;
     }
 
+    /// <summary>Notes the version with which the command has created a key. Call it at most once for each.</summary>
+    public void NoteCreated(string key, KvVersion version)
+    {
+        if (HasView)
+            _created.Add((HashOf(key), version));
+    }
+
     /// <summary>Call it after the last write.</summary>
     /// <param name="overwrites">
-    /// False if the keys were only created. A transaction that has found a value then counts as later than the
-    /// command's write, unless that value is known to be older.
+    /// False if the keys were only created. A transaction then counts as later than the command's write if it has found
+    /// the created value or a newer one.
     /// </param>
     /// <returns>The covered keys that transactions have written, perhaps before the command did.</returns>
     /// <exception cref="CommandFailure">The ring cannot tell.</exception>
@@ -81,6 +84,7 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
         if (_covered.Count == 0)
             return [];
         _covered.Sort();
+        _created.Sort();
         if (overwrites)
             await AwaitTransactionsAsync();
         try
@@ -95,7 +99,7 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
         }
 
         bool IsContested(long key, KvVersion? found) => _covered.BinarySearch(key) >= 0
-            && (overwrites || found is null || found < _createdAs.GetValueOrDefault(key));
+            && (overwrites || found is not { } version || IsCreatedAfter(key, version));
     }
 
     /// <inheritdoc cref="FindContestedAsync"/>
@@ -131,6 +135,12 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
     {
         foreach (var view in _views)
             await view.DisposeAsync();
+    }
+
+    private bool IsCreatedAfter(long key, KvVersion version)
+    {
+        var index = _created.BinarySearch((key, version));
+        return index < 0 && ~index < _created.Count && _created[~index].Key == key;
     }
 
     private static long HashOf(string key)

@@ -111,7 +111,7 @@ internal sealed class SnapshotRestorer(
         SurplusKeys? surplus)
     {
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
-        _importer = new(client, import, checkpoints, progress, _ringTime);
+        _importer = new(client, import, checkpoints, progress, _ringTime) { Guard = _guard };
         var read = 0L;
         progress.Begin(settings.IsDryRun ? "Comparing" : "Restoring");
         var input = Items().ToAsyncEnumerable();

@@ -59,6 +59,21 @@ public sealed class CopyTransactionTests : CopyTest
         Assert.Equal(fails ? 1 : null, ((CommandFailure?)failure)?.Code);
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    [InlineData(2, false)]
+    public async Task It_fails_if_a_transaction_has_found_a_value_from_before_the_copy_created_the_key(
+        int version, bool fails)
+    {
+        (TargetViews.AreNeeded, TargetViews.Images["a/0007"], TargetViews.ImageVersion) = (true, false, version);
+
+        var failure = await Record.ExceptionAsync(() => Copy());
+
+        Assert.Equal(fails ? 1 : null, ((CommandFailure?)failure)?.Code);
+        Assert.Equal(fails, Said.ToString().Contains("A transaction has written the key 'a/0007'"));
+    }
+
     [Fact]
     public async Task Overwriting_fails_only_if_a_transaction_of_the_destination_writes_a_key_of_the_source()
     {

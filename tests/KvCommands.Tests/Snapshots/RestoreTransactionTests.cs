@@ -73,6 +73,17 @@ public sealed class RestoreTransactionTests : SnapshotTest
     }
 
     [Fact]
+    public async Task It_fails_if_it_has_created_a_key_that_a_client_had_put_and_a_transaction_had_deleted()
+    {
+        await Save();
+        (TargetViews.Images["k0007"], TargetViews.ImageVersion) = (false, 0);
+
+        await Assert.ThrowsAsync<CommandFailure>(() => Restore(new()));
+
+        Assert.Contains("A transaction has written the key 'k0007'", Said.ToString());
+    }
+
+    [Fact]
     public async Task An_overwrite_waits_for_a_running_transaction_before_it_looks_for_images()
     {
         await Save();

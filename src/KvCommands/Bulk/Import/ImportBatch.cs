@@ -39,6 +39,9 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     /// <summary>With <see cref="ImportSettings.ExpectsNoKeys"/>: the keys that a client has written first.</summary>
     public List<string> Taken { get; } = [];
 
+    /// <summary>With <see cref="ImportSettings.ExpectsNoKeys"/>: the keys that count as written.</summary>
+    public List<(string Key, KvVersion Version)> Created { get; } = [];
+
     public IEnumerable<string> Keys => _lines.Keys;
 
     public bool HasEntries => _lines.Count > 0;
@@ -84,8 +87,10 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
         // An earlier attempt or run may have stored the value.
         await foreach (var found in CurrentValues.ReadAsync(client, [.. _present.Keys]))
         {
-            if (Differences.Holds(found, _present[found.Key]) && _present.Remove(found.Key))
-                Tally.Written++;
+            if (!Differences.Holds(found, _present[found.Key]) || !_present.Remove(found.Key))
+                continue;
+            Tally.Written++;
+            Created.Add((found.Key, found.Version));
         }
 
         // Such a value may have expired since it refused the put.
@@ -188,6 +193,8 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
             Tally.Kept += lines.Count - written;
             if (written > 0 && item.Loss is { } loss)
                 Tally.Lose(loss);
+            if (settings.ExpectsNoKeys && result.Version is { } version)
+                Created.Add((item.Key, version));
             _unknown.Remove(item.Key);
             lines.Clear();
         }

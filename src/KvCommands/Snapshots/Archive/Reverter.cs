@@ -167,7 +167,12 @@ internal sealed class Reverter(
         if (result is { Outcome: not KvOutcome.Succeeded })
             return LeaveChanged(step.Key);
         if (step.Action == RevertAction.Create)
-            _guard!.Cover(step.Key, result?.Version);
+        {
+            _guard!.Cover(step.Key);
+            if (result?.Version is { } version)
+                _guard.NoteCreated(step.Key, version);
+        }
+
         _counts[step.Action] = Count(step.Action) + 1;
         return result is null ? $"{step.ToLine()}\texpires" : step.ToLine();
     }
