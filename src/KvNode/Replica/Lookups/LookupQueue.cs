@@ -25,15 +25,25 @@ internal sealed class LookupQueue(LateRequests late)
     private readonly Stack<IActorRef> _idle = [];
 
     private long _returned;
-    private bool _isWaking;
+    private IActorRef? _waking;
     private int _searchAt = FirstSearch;
 
     private bool HasWork => _waiting.Count > 0 && _returned < MaxReturned;
 
+    /// <summary>The finder is idle: it is new, or has been restarted and may have lost its wake-up.</summary>
     public void AddFinder(IActorRef finder)
     {
+        IActorRef? woken;
         lock (_lock)
-            _idle.Push(finder);
+        {
+            if (finder.Equals(_waking))
+                _waking = null;
+            if (!_idle.Contains(finder))
+                _idle.Push(finder);
+            woken = ChooseToWake();
+        }
+
+        woken?.Tell(new RowFinder.Wake(), ActorRefs.NoSender);
     }
 
     public void Start(List<DiskLookup> lookups)
@@ -63,7 +73,14 @@ internal sealed class LookupQueue(LateRequests late)
         DiskLookup? next;
         lock (_lock)
         {
-            _isWaking &= !hasWoken;
+            if (hasWoken)
+            {
+                // A wake-up from before the finder's restart.
+                if (!finder.Equals(_waking))
+                    return null;
+                _waking = null;
+            }
+
             next = HasWork ? _waiting.Dequeue() : null;
             if (next is null)
                 _idle.Push(finder);
@@ -104,10 +121,9 @@ internal sealed class LookupQueue(LateRequests late)
 
     private IActorRef? ChooseToWake()
     {
-        if (!HasWork || _isWaking || !_idle.TryPop(out var finder))
+        if (!HasWork || _waking is not null || !_idle.TryPop(out var finder))
             return null;
-        _isWaking = true;
-        return finder;
+        return _waking = finder;
     }
 
     /// <summary>While a disk hangs, the queue grows only for requests that still count.</summary>

@@ -26,6 +26,8 @@ internal sealed class RowFinder(LookupQueue queue, DirectState state, OpenPromis
         return queue;
     }
 
+    protected override void PostRestart(Exception reason) => queue.AddFinder(Self);
+
     protected override void OnReceive(object message)
     {
         if (message is not Wake)
