@@ -3,7 +3,7 @@ local here = debug.getinfo(1, "S").source:match("^@(.*/)") or "./"
 dofile(here .. "keys.lua")
 
 local SIZE = 100
-local headers = { ["Content-Type"] = "application/json" }
+wrk.headers["Content-Type"] = "application/json"
 
 function request()
   local operations = {}
@@ -13,5 +13,5 @@ function request()
     local key = (i - 1) * stride + math.random(1, stride)
     operations[i] = string.format('{"op":"put","key":"key%d","value":"dmFsdWUx%04d"}', key, math.random(1, 1000))
   end
-  return wrk.format("POST", "/v0/batch", headers, '{"operations":[' .. table.concat(operations, ",") .. "]}")
+  return wrk.format("POST", "/v0/batch", nil, '{"operations":[' .. table.concat(operations, ",") .. "]}")
 end
