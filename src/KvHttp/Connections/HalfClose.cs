@@ -1,4 +1,3 @@
-using System.IO.Pipelines;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -16,9 +15,7 @@ internal static class HalfClose
         connection.ConnectionClosed = CancellationToken.None;
         var slot = connection.Features.GetRequiredFeature<ConnectionSlot>();
         connection.Transport =
-            new Transport(new LateEndReader(connection.Transport.Input, slot), connection.Transport.Output);
+            new DuplexPipe(new LateEndReader(connection.Transport.Input, slot), connection.Transport.Output);
         return next(connection);
     };
-
-    private sealed record Transport(PipeReader Input, PipeWriter Output) : IDuplexPipe;
 }

@@ -37,7 +37,7 @@ internal sealed class LoopConnection : DefaultConnectionContext, IConnectionSock
         _stream = new LoopStream(socket, loop);
         _input = NewPipe(new RouteScheduler(_stream), options.MaxReadBufferSize ?? 0);
         _output = NewPipe(PipeScheduler.Inline, options.MaxWriteBufferSize ?? 0);
-        Transport = new Pipes(_input.Reader, _output.Writer);
+        Transport = new DuplexPipe(_input.Reader, _output.Writer);
         Features.Set(_stream);
         Features.Set(_readSize);
         Features.Set<IConnectionSocketFeature>(this);
@@ -156,8 +156,6 @@ internal sealed class LoopConnection : DefaultConnectionContext, IConnectionSock
             Socket.Close(timeout: 0);
         _stream.Dispose();
     }
-
-    private sealed record Pipes(PipeReader Input, PipeWriter Output) : IDuplexPipe;
 
     /// <summary>Runs Kestrel where the bytes were read, unless the route has left the loop during that read.</summary>
     private sealed class RouteScheduler(LoopStream stream) : PipeScheduler

@@ -1,3 +1,4 @@
+using System.IO.Pipelines;
 using System.Net;
 using System.Net.Security;
 using KvMessages.Access;
@@ -15,6 +16,12 @@ namespace KvHttp.Connections;
 /// <summary>Wraps an endpoint's connections in TLS, with the certificate that is current at each handshake.</summary>
 internal sealed class Tls(HttpSettings settings, SecureSettings secure)
 {
+    /// <summary>
+    /// Each buffer is encrypted and sent alone, so it has the size of a full TLS record. Kestrel's 4 KiB would double
+    /// the CPU time of a large answer. A buffer is held only until it is flushed.
+    /// </summary>
+    private static readonly StreamPipeWriterOptions Output = new(minimumBufferSize: 16 * 1024, leaveOpen: true);
+
     public void AddTo(ListenOptions endPoint)
     {
         endPoint.Use(BeforeHandshake);
@@ -56,22 +63,24 @@ internal sealed class Tls(HttpSettings settings, SecureSettings secure)
     private ConnectionDelegate AfterHandshake(ConnectionDelegate next) => async connection =>
     {
         await connection.Features.GetRequiredFeature<Handshake>().AbortOnClose.DisposeAsync();
+        var tls = connection.Features.GetRequiredFeature<ISslStreamFeature>().SslStream;
+        connection.Transport = new DuplexPipe(connection.Transport.Input, PipeWriter.Create(tls, Output));
         await next(connection);
-        await NotifyCloseAsync(connection);
+        await NotifyCloseAsync(connection, tls);
     };
 
     /// <summary>
     /// Kestrel sends no close_notify, without which a body that ends with the connection counts as cut off (RFC 9112,
     /// 9.8). An aborted connection has lost its socket by now, so its client gets none.
     /// </summary>
-    private async Task NotifyCloseAsync(ConnectionContext connection)
+    private async Task NotifyCloseAsync(ConnectionContext connection, SslStream tls)
     {
         using var timeout = new CancellationTokenSource(settings.MinDataRateGrace, settings.TimeProvider);
         await using var abort = timeout.Token.Register(connection.Abort);
         try
         {
             await connection.Transport.Output.CompleteAsync();
-            await connection.Features.GetRequiredFeature<ISslStreamFeature>().SslStream.ShutdownAsync();
+            await tls.ShutdownAsync();
         }
         catch (Exception error) when (error is IOException or OperationCanceledException)
         {
