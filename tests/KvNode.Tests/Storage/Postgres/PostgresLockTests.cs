@@ -148,6 +148,17 @@ public sealed class PostgresLockTests : IDisposable
         Assert.Equal(level, connection.Execute<string>("SHOW synchronous_commit"));
     }
 
+    [Theory]
+    [InlineData("", "lz4")]
+    [InlineData(";Options=-c default_toast_compression=pglz", "pglz")]
+    public void The_journal_compresses_with_LZ4_unless_the_operator_has_chosen(string options, string method)
+    {
+        using var journal = Journal(isSynced: true, options);
+        using var connection = Open(journal);
+
+        Assert.Equal(method, connection.Execute<string>("SHOW default_toast_compression"));
+    }
+
     private static DataConnection Open(PostgresJournalDatabase journal)
     {
         var connection = new DataConnection(journal.Options);
