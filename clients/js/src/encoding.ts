@@ -13,8 +13,11 @@ export function decodeEntry({ key, value, version, expiresAt }: WireEntry): Entr
   return new Entry(key, new Uint8Array(Buffer.from(value, 'base64')), version, decodeExpiry(expiresAt));
 }
 
+/** The store's times reach beyond this, the last that a `Date` can hold. */
+const LAST_DATE = 8.64e15;
+
 export function decodeExpiry(unixTime: number | string | undefined): Date | undefined {
-  return unixTime ? new Date(Number(unixTime)) : undefined;
+  return unixTime ? new Date(Math.min(Number(unixTime), LAST_DATE)) : undefined;
 }
 
 /** A compressing proxy may have made the ETag weak. */
