@@ -67,6 +67,8 @@ func TestWhatWouldBeIgnoredOrChangedIsRefusedUnsent(t *testing.T) {
 		for _, err := range []error{
 			errOf(c.Get(ctx, "\xff")),
 			errOf(c.Put(ctx, "k", nil, WithTTL(0))),
+			errOf(c.Put(ctx, "k", nil, WithTTL(3600))),
+			errOf(c.Expire(ctx, "k", 60)),
 			errOf(c.Put(ctx, "k", nil, IfExists(), IfVersion(1))),
 			errOf(c.Put(ctx, "k", nil, IfValue(nil))),
 			errOf(c.Put(ctx, "k", nil, Option{})),
@@ -83,7 +85,7 @@ func TestWhatWouldBeIgnoredOrChangedIsRefusedUnsent(t *testing.T) {
 }
 
 func TestATimeToLiveIsRoundedUp(t *testing.T) {
-	for ttl, text := range map[time.Duration]string{1: "1ms", time.Second: "1000ms", Forever: "0ms"} {
+	for ttl, text := range map[time.Duration]string{1_000_001: "2ms", time.Second: "1000ms", Forever: "0ms"} {
 		want(t, ttl.String(), options{WithTTL(ttl)}.ttl(), text)
 	}
 }

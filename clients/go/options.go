@@ -53,8 +53,8 @@ func IfAbsent() Option { return Option{name: optIfAbsent} }
 // IfValue holds if the key has exactly this value. Only the operations of a transaction take it.
 func IfValue(value []byte) Option { return Option{name: optIfValue, text: string(value)} }
 
-// WithTTL sets the time to live, which must be positive or [Forever]. For a lock, it is how long the lock outlives its
-// last renewal, and so the wait after a holder dies: 15 s by default, and at least 1 s.
+// WithTTL sets the time to live, which must be at least 1 ms. For a lock, it is how long the lock outlives its last
+// renewal, and so the wait after a holder dies: 15 s by default, and at least 1 s.
 func WithTTL(ttl time.Duration) Option { return Option{name: optTTL, number: int64(ttl)} }
 
 // WithMin makes a subtraction fail with [ErrConflict] if the counter would end below the bound.
@@ -95,8 +95,9 @@ func (opts options) check(call, key string, allowed ...string) error {
 		switch {
 		case !slices.Contains(allowed, o.name):
 			return refusal("%s does not take the option %q", call, o.name)
-		case o.name == optTTL && o.number <= 0:
-			return refusal("the time to live is %v, but must be positive", time.Duration(o.number))
+		case o.name == optTTL && time.Duration(o.number) < time.Millisecond:
+			return refusal("the time to live is %v, but must be at least 1ms. A bare number counts nanoseconds, so "+
+				"give a unit, as in 60*time.Second", time.Duration(o.number))
 		case strings.HasPrefix(o.name, "If") && condition != "":
 			return refusal("%s takes one condition, but has both %s and %s", call, condition, o.name)
 		case strings.HasPrefix(o.name, "If"):
