@@ -147,7 +147,8 @@ func (q *Queue) attemptAll(ctx context.Context, due []*Job, handle Handler) erro
 
 func (q *Queue) attempt(ctx context.Context, job *Job, handle Handler) error {
 	job.Attempts++
-	if err := q.Hold(ctx, job, claimTime); err != nil {
+	// If one job kills the process, the jobs that ran beside it should not meet it again.
+	if err := q.Hold(ctx, job, claimTime+mathrand.N(claimTime)); err != nil {
 		return err
 	}
 	if job.Attempts > maxAttempts {

@@ -1,5 +1,7 @@
 """Tests of the class in docs/use/queue.md, which is in the module `recipe`. They use a ring and a fake clock."""
 
+import math
+import random
 import time
 import uuid
 from collections import Counter
@@ -60,6 +62,7 @@ class UntilEmpty:
 def clock(monkeypatch):
     clock = SimpleNamespace(now=0, monotonic=lambda: clock.now, time_ns=time.time_ns)
     monkeypatch.setattr(recipe, "time", clock)
+    monkeypatch.setattr(recipe, "random", random.Random(1))
     return clock
 
 
@@ -119,11 +122,23 @@ def test_the_job_of_a_dead_worker_runs_again_once_its_claim_has_lapsed(queue, cl
     queue.add("a")
     with pytest.raises(SystemExit):
         drain(die)
-    runs = []
+    [claimed] = queue.kv.list(queue.jobs)
+    wait, runs = claimed.json()["wait"], []
 
     drain(lambda job: runs.append((job.payload, job.attempts, clock.now)))
 
-    assert runs == [("a", 2, recipe.CLAIM_TIME)]
+    assert recipe.CLAIM_TIME <= wait <= 2 * recipe.CLAIM_TIME
+    assert runs == [("a", 2, 2 * math.ceil(wait / 2))]
+
+
+def test_jobs_that_die_together_are_due_again_at_different_times(queue):
+    for payload in range(3):
+        queue.add(payload)
+    for job in queue.find_due({})[0]:
+        with pytest.raises(SystemExit):
+            queue.attempt(job, die)
+
+    assert len({entry.json()["wait"] for entry in queue.kv.list(queue.jobs)}) == 3
 
 
 def test_a_renewal_starts_the_claim_anew(queue, clock):
