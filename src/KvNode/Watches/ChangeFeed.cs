@@ -9,6 +9,8 @@ internal sealed class ChangeFeed(RingMember member)
     /// <summary>The last poll found nothing, and the member can hold one. A busy log is not waited for.</summary>
     private bool _isQuiet;
 
+    private bool _wasHeld;
+
     public RingMember Member => member;
 
     public ChangeCursor Cursor { get; private set; }
@@ -31,6 +33,12 @@ internal sealed class ChangeFeed(RingMember member)
 
     /// <summary>A watch has subscribed since the last poll began, and needs the answer to another.</summary>
     public bool IsAwaited { get; private set; }
+
+    /// <summary>
+    /// A prompt poll has found nothing, so a held one may follow at once. After a held one, the next waits for the
+    /// interval in any case, which limits their rate.
+    /// </summary>
+    public bool MayHoldNow => _isQuiet && !_wasHeld && !IsAwaited;
 
     /// <summary>The number of the last poll; 0 = none since the feed was idle.</summary>
     public long Polled { get; private set; }
@@ -75,8 +83,9 @@ internal sealed class ChangeFeed(RingMember member)
         Answered = Polled;
         Fault = null;
         IsPolling = false;
-        IsHeld = false;
-        _isQuiet = page is { Entries.Count: 0, IsGap: false, HasMore: false };
+        (_wasHeld, IsHeld) = (IsHeld, false);
+        // A feed's first poll has no cursor, so its gap says nothing about the log.
+        _isQuiet = page is { Entries.Count: 0, HasMore: false } && (!page.IsGap || PageStart == default);
         if (page.IsGap)
             Gaps++;
         if (!page.HasMore)

@@ -24,7 +24,7 @@ internal sealed class ChangeFeeds(HashRing ring, Quorum quorum)
         if (feed.IsPolling)
             return feed.IsHeld && (IsHurried(feed) || (hasIntervalPassed && feed.IsAwaited));
         var isBehind = feed.Fault is null && feed.CaughtUp < feed.Polled;
-        return hasIntervalPassed || isBehind || IsHurried(feed);
+        return hasIntervalPassed || isBehind || feed.MayHoldNow || IsHurried(feed);
     }
 
     public void BeginPoll(ChangeFeed feed, long ringTime) => feed.Begin(++Polls, ringTime, IsHurried(feed));

@@ -57,20 +57,39 @@ public sealed class ChangeFeedTests
     [Theory]
     [InlineData("empty", true)]
     [InlineData("change", false)]
-    [InlineData("gap", false)]
+    [InlineData("first gap", true)]
     [InlineData("more", false)]
     public void A_poll_is_held_only_after_an_empty_page(string last, bool isHeld)
     {
         var feed = PollAfter(last switch
         {
             "change" => Empty with { Entries = [new Change(Watched, Version.Of(1, 0, 0), false)] },
-            "gap" => Empty with { IsGap = true },
+            "first gap" => Empty with { IsGap = true },
             "more" => Empty with { HasMore = true },
             _ => Empty,
         });
 
         Assert.Equal(isHeld, feed.IsHeld);
         Assert.Empty(Due());
+    }
+
+    [Theory]
+    [InlineData("empty", true)]
+    [InlineData("change", false)]
+    [InlineData("gap", false)]
+    [InlineData("new watch", false)]
+    public void Only_a_poll_that_will_be_held_need_not_wait_for_the_interval(string last, bool isDue)
+    {
+        var changed = Empty with { Entries = [new Change(Watched, Version.Of(1, 0, 0), false)] };
+        var feed = PollAfter(changed);
+
+        feed.Take(last == "change" ? changed : Empty with { IsGap = last == "gap" });
+        if (last == "new watch")
+            feed.Subscribe();
+
+        Assert.Equal(isDue, _feeds.IsPollDue(feed, hasIntervalPassed: false));
+        _feeds.BeginPoll(feed, ringTime: 200);
+        Assert.Equal(isDue, feed.IsHeld);
     }
 
     [Theory]
