@@ -39,8 +39,7 @@ internal static class IncrementCommand
     private static async Task RunAsync(ParseResult parsed, KvClient client)
     {
         var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
-        if (key.Contains('\uFFFD') && await client.GetAsync(key) is null)
-            Operands.CheckNew(key, "The key");
+        await Operands.CheckUnlessStoredAsync(client, key);
         var by = Number("The amount", parsed.GetValue(Amount)) ?? 1;
         var (min, max) = (Number("--min", parsed.GetValue(Min)), Number("--max", parsed.GetValue(Max)));
         if (min > max)

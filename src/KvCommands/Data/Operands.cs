@@ -32,6 +32,14 @@ internal static class Operands
         }
     }
 
+    /// <summary>For a command that succeeds on an absent key, and so would hide that the key was damaged.</summary>
+    /// <exception cref="CommandFailure">The key has U+FFFD, and no value.</exception>
+    public static async Task CheckUnlessStoredAsync(KvClient client, string key)
+    {
+        if (key.Contains('\uFFFD') && await client.GetAsync(key) is null)
+            CheckNew(key, "The key");
+    }
+
     /// <exception cref="CommandFailure">It is longer than any key.</exception>
     public static string CheckLength(string text, string what) =>
         Encoding.UTF8.GetByteCount(text) is var size and > MaxKeySize

@@ -22,6 +22,7 @@ internal static class WatchCommand
                 client.WatchPrefixAsync(Operands.CheckLength(prefix, "The prefix"))),
             _ => throw CommandFailure.Usage("Give either a key or --prefix."),
         };
+        await Operands.CheckUnlessStoredAsync(client, parsed.GetValue(Key) ?? "");
         Warnings.Note(OperandSlips.OfOneKey(parsed.GetValue(Key)));
         using var stop = new StopSignal();
         // A stop does not wait for the printing, which may be stuck at a reader that does not read.

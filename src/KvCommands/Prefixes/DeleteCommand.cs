@@ -55,6 +55,7 @@ internal static class DeleteCommand
         var key = KeyIn(parsed);
         Warnings.Note(OperandSlips.OfOneKey(key));
         using var client = DataCommand.Connect(parsed, log: null);
+        await Operands.CheckUnlessStoredAsync(client, key);
         await WriteCommands.DeleteAsync(parsed, client, key);
     }
 

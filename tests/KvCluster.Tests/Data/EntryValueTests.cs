@@ -92,6 +92,12 @@ public sealed class EntryValueTests(SharedRing ring) : IDisposable
         Assert.Equal(404, (int?)(await client.Get(Key)).Status);
     }
 
+    [Theory]
+    [InlineData("delete")]
+    [InlineData("watch")]
+    public async Task A_key_that_was_not_UTF8_does_not_pass_for_an_absent_one(string command) =>
+        Assert.Contains("The key is not UTF-8", (await _kv.Run(command, "absent/caf\uFFFD")).With(2));
+
     [Fact]
     public async Task A_dead_node_among_the_urls_is_passed_over()
     {
