@@ -57,6 +57,19 @@ public sealed class S3AccessTests : S3Test
         Assert.Null(Record.Exception(store.RequireAccess));
     }
 
+    [Fact]
+    public void An_archived_file_of_an_earlier_trial_does_not_stop_a_follower()
+    {
+        using var store = Open();
+        Refuse("DELETE", 403, "AccessDenied");
+        store.RequireAccess();
+        Bucket.Intercept = http => http.Request is { Method: "GET", Path.Value: "/bucket/kv/access-check/access-check" }
+            ? FakeBucket.Refuse(http, 403, "InvalidObjectState")
+            : null;
+
+        Assert.Null(Record.Exception(store.RequireAccess));
+    }
+
     private void Refuse(string method, int status, string code) =>
         Bucket.Intercept = http => http.Request.Method == method ? FakeBucket.Refuse(http, status, code) : null;
 }

@@ -98,6 +98,10 @@ internal sealed class S3Store(S3Address address, S3Connection connection) : ISna
             // The caller may be about to make room.
             return;
         }
+        catch (StoreFailure e) when (e.InnerException is AmazonS3Exception { ErrorCode: "InvalidObjectState" })
+        {
+            // A lifecycle rule has archived the file of an earlier trial, which says nothing about new files.
+        }
 
         RemoveTrial();
     }
