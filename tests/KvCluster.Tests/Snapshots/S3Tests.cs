@@ -62,6 +62,29 @@ public sealed class S3Tests(SharedRing ring, Seaweed s3) : IClassFixture<Seaweed
     }
 
     [Fact]
+    public async Task A_save_outlasts_the_file_that_held_its_keys()
+    {
+        await s3.CreateBucket(_shell, "profile");
+        using var proxy = new FaultyS3(s3.Port);
+        var file = await Run("echo \"$PWD/credentials\"");
+        proxy.Tamper = (_, answer) =>
+        {
+            File.Delete(file);
+            return answer;
+        };
+
+        Assert.Contains("Saved 1 entry", await Run(
+            $"""
+            printf '[default]\naws_access_key_id=%s\naws_secret_access_key=%s\n' \
+                "$AWS_ACCESS_KEY_ID" "$AWS_SECRET_ACCESS_KEY" > credentials
+            unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
+            export AWS_SHARED_CREDENTIALS_FILE='{file}' AWS_EC2_METADATA_DISABLED=true
+            akka-kv put profile/k saved
+            akka-kv snapshot save s3://profile/kv {proxy.Options} --prefix profile/ --timeout 1m
+            """));
+    }
+
+    [Fact]
     public async Task A_ring_is_founded_from_a_bucket()
     {
         await s3.CreateBucket(_shell, "founding");

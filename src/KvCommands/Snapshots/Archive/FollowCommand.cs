@@ -52,7 +52,7 @@ internal static class FollowCommand
             ViewTimeout = command.ViewTimeout,
         };
 
-        using var store = StoreOptions.Open(parsed, progress.Note);
+        using var store = StoreOptions.Open(parsed, progress.Note, rereadsKeys: true);
         using var client = command.ConnectForGood();
         var ring = new RingChecks(client, command.Probe, command.Timeout, time);
         var follower = new Follower(

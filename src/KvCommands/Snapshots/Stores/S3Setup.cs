@@ -12,16 +12,19 @@ namespace KvCommands.Snapshots.Stores;
 /// <summary>Sets up the SDK's client for Amazon's S3 and for compatible stores.</summary>
 internal static class S3Setup
 {
+    /// <param name="rereadsKeys">
+    /// For a command that outlives its keys. It costs the requests that meet their file while it is missing or empty.
+    /// </param>
     /// <exception cref="IOException">There are no credentials, or the SDK rejects its settings.</exception>
     /// <exception cref="CommandFailure">The CA's file is unusable.</exception>
-    public static AmazonS3Client Connect(S3Address address)
+    public static AmazonS3Client Connect(S3Address address, bool rereadsKeys)
     {
         try
         {
             var config = Configure(address);
-            RequireCredentials();
+            var credentials = FindCredentials();
             // Without credentials of its own, a client looks them up for each request, and so notices a changed file.
-            return new(config);
+            return rereadsKeys ? new(config) : new(credentials, config);
         }
         catch (AmazonClientException e)
         {
@@ -53,13 +56,14 @@ internal static class S3Setup
         return config;
     }
 
-    private static void RequireCredentials()
+    private static AWSCredentials FindCredentials()
     {
         try
         {
             var credentials = DefaultAWSCredentialsIdentityResolver.GetCredentials();
             // The last source of the chain, the machine's role, fails only when it is used.
             _ = credentials.GetCredentials() ?? throw new AmazonClientException("No source has any.");
+            return credentials;
         }
         catch (Exception e)
         {
