@@ -60,6 +60,17 @@ public sealed class DeployFileSpecs
         Assert.Equal(chart.Set.Spec.Template.Metadata.Labels, peers.PodSelector.MatchLabels);
     }
 
+    [Theory, Needs(Need.Helm)]
+    [InlineData("resources.limits.memory=1Gi", "0x3000000")]
+    [InlineData("resources.limits.memory=512Mi", null)]
+    [InlineData("extraEnv[0].name=DOTNET_GCGen0MaxBudget,extraEnv[0].value=0x1000000", "0x1000000")]
+    public async Task The_nursery_is_set_at_most_once(string values, string? size)
+    {
+        var variables = (await Chart.Render($"--set={values}")).Container.Env;
+
+        Assert.Equal(size, variables.SingleOrDefault(variable => variable.Name == "DOTNET_GCGen0MaxBudget")?.Value);
+    }
+
     [Fact, Needs(Need.Helm)]
     public async Task Labels_and_an_existing_account_reach_all_pods_and_no_selector()
     {

@@ -94,7 +94,10 @@ spec:
             - name: DOTNET_TC_CallCountingDelayMs
               value: "0"
             {{- $memory := dig "limits" "memory" "1Gi" (.Values.resources | default dict) | default "1Gi" }}
-            {{- if ge (include "akka-kv.bytes" $memory | float64) 1073741824.0 }}
+            {{- /* A server-side apply refuses a variable that is listed twice. */}}
+            {{- $isGiven := false }}
+            {{- range .Values.extraEnv }}{{ $isGiven = or $isGiven (eq .name "DOTNET_GCGen0MaxBudget") }}{{ end }}
+            {{- if and (not $isGiven) (ge (include "akka-kv.bytes" $memory | float64) 1073741824.0) }}
             # Up to 48 MiB between two garbage collections. A smaller node needs that memory for its requests.
             - {name: DOTNET_GCGen0MaxBudget, value: "0x3000000"}
             {{- end }}
