@@ -10,11 +10,11 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
     /// <summary>An open with an unknown outcome may leave a view behind, and a key may have only four.</summary>
     private const int UnknownInARow = 2;
 
-    private const string Reason = "Each running save, export or copy needs a view of its own.";
+    private const string Reason = "Each running save, restore, export or copy needs a view of its own.";
 
     private readonly string _query = $"prefix={Uri.EscapeDataString(prefix)}";
 
-    /// <summary>A backup may take the places that the ring keeps from exports and copies.</summary>
+    /// <summary>A backup or its restore may take the places that the ring keeps from exports and copies.</summary>
     public bool IsForBackup { get; init; }
 
     /// <summary>What else the user can do without a view: a sentence, after a space.</summary>

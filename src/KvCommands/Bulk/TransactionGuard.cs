@@ -26,6 +26,9 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
     /// <summary>All keys that the command may write; null if it may write any under its prefixes.</summary>
     public IReadOnlyList<string>? Keys { get; init; }
 
+    /// <inheritdoc cref="ViewOpener.IsForBackup"/>
+    public bool IsForBackup { get; init; }
+
     /// <summary>Whether the ring had written a transaction when the guard was opened.</summary>
     public bool HasView => _views.Length > 0;
 
@@ -159,5 +162,6 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
             .LongCountAsync()
         : await CurrentValues.ReadAsync(client, Keys).LongCountAsync();
 
-    private Task<View?> OpenViewAsync(string prefix) => new ViewOpener(client.Ring, prefix, timeout, note).OpenAsync();
+    private Task<View?> OpenViewAsync(string prefix) =>
+        new ViewOpener(client.Ring, prefix, timeout, note) { IsForBackup = IsForBackup }.OpenAsync();
 }

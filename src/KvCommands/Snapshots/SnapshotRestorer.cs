@@ -59,6 +59,7 @@ internal sealed class SnapshotRestorer(
         await using var guard = new TransactionGuard(client, "restore", settings.ViewTimeout, progress.Note)
         {
             Keys = settings.Keys?.Sorted,
+            IsForBackup = true,
         };
         _guard = guard;
         // Skipping keys may split a transaction in any case, and one key cannot split any.
@@ -103,6 +104,14 @@ internal sealed class SnapshotRestorer(
             // The API key may read these keys, but not all between them. Views are too few for one on each key.
             foreach (var part in keys.Split())
                 await OpenAsync(guard, part);
+        }
+        catch (KvUnavailableException e)
+        {
+            throw CommandFailure.Of(
+                e,
+                "To restore several keys together, the ring must list all keys between them. If it cannot, restore "
+                + "them one at a time, which may split a transaction.",
+                RingNaming.Usual);
         }
     }
 

@@ -84,6 +84,30 @@ public sealed class RestoreTransactionTests : SnapshotTest
     }
 
     [Fact]
+    public async Task Exports_cannot_take_the_room_of_its_view()
+    {
+        await Save();
+
+        await Restore();
+
+        Assert.Equal([true], TargetViews.AreForBackup.Distinct());
+    }
+
+    [Fact]
+    public async Task Named_keys_that_the_ring_cannot_list_get_the_advice_to_restore_each_alone()
+    {
+        await Save();
+        TargetViews.Fault = call => call == "check" ? FakeViews.Problem(504, "not-enough-replicas") : null;
+
+        var failure = await Assert.ThrowsAsync<CommandFailure>(
+            () => Restore(new() { Keys = new(["k0001", "k0002"]) }));
+
+        Assert.Equal(3, failure.Code);
+        Assert.Contains("one at a time", failure.Message);
+        Assert.Empty(Target.Values);
+    }
+
+    [Fact]
     public async Task An_overwrite_waits_for_a_running_transaction_before_it_looks_for_images()
     {
         await Save();

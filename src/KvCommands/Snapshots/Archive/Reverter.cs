@@ -42,7 +42,10 @@ internal sealed class Reverter(
         saved.Verify(prefix, progress);
         await _ringTime.RefreshAsync();
         using var leftOut = new LeftOutNodes(client);
-        await using var guard = new TransactionGuard(client, "revert", ViewTimeout, progress.Note);
+        await using var guard = new TransactionGuard(client, "revert", ViewTimeout, progress.Note)
+        {
+            IsForBackup = true,
+        };
         _guard = guard;
         var view = await guard.OpenAsync(prefix);
         progress.Begin(isDryRun ? "Comparing" : "Reverting");
