@@ -71,8 +71,11 @@ export async function* pages<Page>(
   }
 }
 
-/** As many entries as would arrive in a fifth of an attempt, or `undefined` for the node's own page size. */
+/**
+ * As many entries as would arrive in half an attempt, or `undefined` for the node's own page size. The time may be
+ * mere distance, so with a smaller share, the pages of a distant client would never grow.
+ */
 function limitAfter(entries: number, took: number, { attemptTimeout, timeout }: Settings): number | undefined {
-  const fitting = Math.floor((entries * Math.min(attemptTimeout, timeout)) / 5 / Math.max(took, 1));
+  const fitting = Math.floor((entries * Math.min(attemptTimeout, timeout)) / 2 / Math.max(took, 1));
   return fitting > SMALL_PAGE ? Math.min(fitting, LARGEST_PAGE) : undefined;
 }

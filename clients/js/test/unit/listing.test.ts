@@ -38,7 +38,7 @@ test('a deletion does not succeed while a node may hold one of its deletes', asy
   expect(node.requests).toHaveLength(2);
 });
 
-test('each page has what would arrive in a fifth of an attempt, and no fewer than the first', async () => {
+test('each page has what would arrive in half an attempt, and no fewer than the first', async () => {
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
   onTestFinished(() => clock.mockRestore());
@@ -47,12 +47,12 @@ test('each page has what would arrive in a fifth of an attempt, and no fewer tha
     answer(200, JSON.stringify({ entries: range(count).map(() => ({ key: 'k' })), next }))(response, request);
   };
   const node = await fakeNode(
-    page(100, 200_000, 'a'), page(100, 40_000, 'b'), page(300, 1, 'c'), page(1000, 240_000, 'd'), page(1, 1),
+    page(100, 400_000, 'a'), page(100, 120_000, 'b'), page(250, 1, 'c'), page(1000, 500_000, 'd'), page(1, 1),
   );
   using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
-  expect(await take(kv.keys())).toHaveLength(1501);
+  expect(await take(kv.keys())).toHaveLength(1451);
   const limits = node.requests.map(({ url = '' }) => /limit=(\d+)/.exec(url)?.[1]);
-  expect(limits).toEqual([undefined, undefined, '300', '1000', '500']);
+  expect(limits).toEqual([undefined, undefined, '250', '1000', '600']);
 });
 
 test('pages stay small once a large one has failed', async () => {

@@ -6,18 +6,18 @@ from support.styles import PATIENCE, PATIENT
 from akka_kv import Kv, RefusedError
 
 
-def test_each_page_has_what_would_arrive_in_a_fifth_of_an_attempt_and_no_fewer_than_the_first(server, monkeypatch):
+def test_each_page_has_what_would_arrive_in_half_an_attempt_and_no_fewer_than_the_first(server, monkeypatch):
     now, limits = 0, []
     monkeypatch.setattr("akka_kv._calls.listing.monotonic", lambda: now)
     with Kv(server.url, timeout=600, attempt_timeout=600) as kv, ThreadPoolExecutor() as pool:
         call = pool.submit(list, kv.keys())
-        for count, took, after in [(100, 200, "a"), (100, 40, "b"), (300, 0, "c"), (1000, 240, "d"), (1, 1, None)]:
+        for count, took, after in [(100, 400, "a"), (100, 120, "b"), (250, 0, "c"), (1000, 500, "d"), (1, 1, None)]:
             request = server.next()
             limits.append("".join(re.findall(r"limit=(\d+)", request.path)))
             now += took
             request.answer(200, {"entries": [{"key": "k"}] * count, "next": after})
-        assert len(call.result(PATIENCE)) == 1501
-    assert limits == ["", "", "300", "1000", "500"]
+        assert len(call.result(PATIENCE)) == 1451
+    assert limits == ["", "", "250", "1000", "600"]
 
 
 def test_pages_stay_small_once_a_large_one_has_failed(server, monkeypatch):

@@ -88,9 +88,12 @@ class _GrowingPages(Pages[list[T]]):
         return await super().next()
 
     def _query_after(self, count: int, took: float) -> str:
-        """Asks for as many entries as would arrive in a fifth of an attempt, if that is more than the node's own."""
+        """Asks for as many entries as would arrive in half an attempt, if that is more than the node's own.
+
+        The time may be mere distance, so with a smaller share, the pages of a distant client would never grow.
+        """
         settings = self._ring.settings
-        fitting = int(count * min(settings.attempt_timeout, settings.timeout) / 5 / max(took, 0.001))
+        fitting = int(count * min(settings.attempt_timeout, settings.timeout) / 2 / max(took, 0.001))
         return f"{self._small}&limit={min(fitting, _LARGEST_PAGE)}" if fitting > _SMALL_PAGE else self._small
 
 
