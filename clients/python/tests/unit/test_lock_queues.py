@@ -161,20 +161,26 @@ def test_a_waiter_that_gives_up_leaves_its_note_to_the_next_and_the_last_removes
     assert (notes.count("removed"), len(set(notes))) == (1, 2)
 
 
+def control_long_timeouts(ring, monkeypatch):
+    """Returns an event that ends each timeout of over a day, and a queue of the waits that begin after it."""
+    time_is_up, waits, wait = threading.Event(), queue.Queue(), ring.runtime.wait
+
+    async def wait_with_early_timeout(deadline, *signals):
+        if monotonic() + 86_400 < deadline < math.inf:
+            assert time_is_up.wait(PATIENCE)
+            return
+        if time_is_up.is_set():
+            waits.put(signals)
+        await wait(deadline, *signals)
+
+    monkeypatch.setattr(ring.runtime, "wait", wait_with_early_timeout)
+    return time_is_up, waits
+
+
 def test_the_timeout_does_not_cut_short_the_first_try_of_a_waiter_whose_turn_has_come(server, begin, monkeypatch):
     with Kv(server.url, **PATIENT) as kv:
-        ring, time_is_up, waits = kv._ring(), threading.Event(), queue.Queue()
-        wait = ring.runtime.wait
-
-        async def wait_with_early_timeout(deadline, *signals):
-            if monotonic() + 86_400 < deadline < math.inf:
-                assert time_is_up.wait(PATIENCE)
-                return
-            if time_is_up.is_set():
-                waits.put(signals)
-            await wait(deadline, *signals)
-
-        monkeypatch.setattr(ring.runtime, "wait", wait_with_early_timeout)
+        ring = kv._ring()
+        time_is_up, waits = control_long_timeouts(ring, monkeypatch)
         ahead = Place(ring.lock_queues, "l")
         ahead.join().set()
         call = begin(kv.lock("l", ttl=3600).acquire, timeout=2 * 86_400)
@@ -186,6 +192,28 @@ def test_the_timeout_does_not_cut_short_the_first_try_of_a_waiter_whose_turn_has
         server.keep_entries()
         reading.refuse(404, "not-found")
         assert call.result(PATIENCE)
+
+
+def test_the_timeout_holds_in_an_outage_if_an_earlier_waiter_has_found_the_lock_taken(server, begin, monkeypatch):
+    with Kv(server.url, **PATIENT) as kv:
+        ring = kv._ring()
+        time_is_up, _ = control_long_timeouts(ring, monkeypatch)
+        first = begin(kv.lock("l", ttl=3600).acquire)
+        server.next().refuse(404, "not-found")
+        server.next("PUT").refuse(412, "precondition-failed")
+        server.next().answer(200, b"rival")
+        server.next().answer(200, b"rival")
+        poll = server.next()
+        second = begin(kv.lock("l", ttl=3600).acquire, timeout=2 * 86_400)
+        eventually(lambda: count_of(ring.lock_queues) == 2)
+        poll.refuse(404, "not-found")
+        server.next().refuse(404, "not-found")
+        server.next("PUT").answer(201)
+        assert first.result(PATIENCE)
+
+        server.next()
+        time_is_up.set()
+        assert second.result(PATIENCE) is False
 
 
 def test_a_waiter_behind_another_sends_nothing_and_keeps_its_own_timeout(connect, server, begin):

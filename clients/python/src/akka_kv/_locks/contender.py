@@ -25,7 +25,8 @@ class Contender:
     """The wait for a lock.
 
     Attributes:
-        has_tried: Set once it has found the lock taken, or waits behind another. A new one begins with its turn.
+        has_tried: Set once it has found the lock taken, or waits behind another. A new one begins with its turn,
+            unless an earlier waiter has found the lock taken meanwhile.
     """
 
     def __init__(self, ring: Ring, record: Record, owner: str, stop: Signal) -> None:
@@ -65,7 +66,8 @@ class Contender:
         if has_reached_ring.is_set:
             self.has_tried.set()
             await place.wait(self._stops)
-            self.has_tried = Signal()
+            if not place.was_taken:
+                self.has_tried = Signal()
         self._position = place.inherit(self._position)
         self._looks_from = place.looked_at + _LOOK_VALIDITY
         if has_reached_ring.is_set:
@@ -131,7 +133,11 @@ class Contender:
                 return
             self._position.saw(entry)
             self.has_tried.set()
-            entry = await self._poll(entry)
+            try:
+                entry = await self._poll(entry)
+            finally:
+                if self._place:
+                    self._place.note_taken()
 
     async def _poll(self, seen: Entry) -> Entry | None:
         settings = self._ring.settings

@@ -26,6 +26,7 @@ class _Line:
         self.sighting: Sighting | None = None
         self.advanced_at = -math.inf
         self.looked_at = -math.inf
+        self.taken_at = -math.inf
 
     @property
     def first(self) -> "Place | None":
@@ -114,6 +115,16 @@ class Place:
     def note_look(self) -> None:
         if line := self._queues.lines.get(self._key):
             line.looked_at = monotonic()
+
+    @property
+    def was_taken(self) -> bool:
+        """Whether a call of the queue has known the key to be taken since this one joined."""
+        line = self._queues.lines.get(self._key)
+        return line is not None and line.taken_at > self._joined_at
+
+    def note_taken(self) -> None:
+        if line := self._queues.lines.get(self._key):
+            line.taken_at = monotonic()
 
     def inherit(self, own: T) -> T:
         """Returns the standing that an earlier call has left behind, or else makes `own` that of the queue."""
