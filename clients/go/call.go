@@ -38,6 +38,9 @@ func (c *Client) send(ctx context.Context, r request) (*answer, error) {
 		} else {
 			rule.failed(e)
 		}
+		if r.triesOnce {
+			break
+		}
 	}
 	return nil, rule.verdict(call.interruption())
 }

@@ -49,6 +49,27 @@ func TestALockThatIsCutOffEndsTheSafetyMarginBeforeItExpires(t *testing.T) {
 	})
 }
 
+func TestAWaiterWhosePollsAreRefusedReadsTheKey(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		node := newFakeNode()
+		client := connect(t, Config{}, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.URL.Path == "/v0/watch" {
+				fail(w, http.StatusServiceUnavailable, "unavailable")
+			} else {
+				node.ServeHTTP(w, r)
+			}
+		}))
+		first := must(client.Lock(t.Context(), "k"))(t)
+		time.AfterFunc(time.Second, func() { wantOK(t, first.Unlock(t.Context())) })
+		began := time.Now()
+
+		second := must(client.Lock(t.Context(), "k"))(t)
+
+		want(t, "granted within the longest pause", time.Since(began) <= 3*time.Second, true)
+		wantOK(t, second.Unlock(t.Context()))
+	})
+}
+
 func TestALocksContextDoesNotWaitForALateTimer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		node := newFakeNode()

@@ -195,7 +195,7 @@ func (w *contender) tryWhenFree(ctx context.Context) (lock *Lock, err error) {
 func (w *contender) waitUntilFree(ctx context.Context) error {
 	key, note := w.record.key, w.standing.note
 	entry, err := w.client.lookUp(ctx, key, getRequest(key))
-	for err == nil {
+	for failures := 0; err == nil; {
 		w.client.shrugOff(ctx, note.keep(ctx))
 		if !entry.Exists() || w.record.owns(entry) {
 			break
@@ -205,7 +205,15 @@ func (w *contender) waitUntilFree(ctx context.Context) error {
 		if note.deserved() {
 			wait = noteInterval
 		}
-		entry, err = w.client.poll(ctx, entry, wait)
+		if entry, err = w.client.poll(ctx, entry, wait); !errors.Is(err, ErrUnavailable) {
+			failures = 0
+			continue
+		}
+		// A node at its limit of watches still serves reads, and all waiters behind this one depend on it.
+		failures++
+		if err = sleep(ctx, w.client.life, afterFailures.pause(failures)); err == nil {
+			entry, err = w.client.lookUp(ctx, key, getRequest(key))
+		}
 	}
 	return err
 }
@@ -216,6 +224,7 @@ func (c *Client) poll(ctx context.Context, seen Entry, wait time.Duration) (Entr
 	r.path = "/v0/watch"
 	r.query += param("seen", seen.Version.String()) + param("wait", milliseconds(wait))
 	r.deadline, r.attemptTimeout, r.skipsQueue = c.newDeadline().Add(wait), c.config.AttemptTimeout+wait, true
+	r.triesOnce = true
 	unchanged := false
 	r.accept = func(a *answer) error {
 		if unchanged = a.status == http.StatusNotModified; unchanged {

@@ -54,6 +54,8 @@ type policy struct {
 	attemptTimeout time.Duration
 	// skipsQueue neither waits for the limits on calls and bytes, nor counts towards them.
 	skipsQueue bool
+	// triesOnce ends the call with the first attempt that fails.
+	triesOnce bool
 	// urgent shortens the pauses between attempts, so that a lock does not run out in one.
 	urgent bool
 	// outlivesClient lets a lock take back what it has written, even after Close.

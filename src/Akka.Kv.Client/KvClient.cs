@@ -215,7 +215,7 @@ public sealed class KvClient : IKvClient, IDisposable
 
     /// <inheritdoc/>
     public IAsyncEnumerable<KvEntry?> WatchAsync(string key, CancellationToken cancellationToken = default) =>
-        KeyWatch.FollowAsync(Ring, Utf8.CheckKey(key), cancellationToken);
+        KeyWatch.FollowAsync(Ring, Utf8.CheckKey(key), mayRead: false, cancellationToken);
 
     /// <inheritdoc/>
     public IAsyncEnumerable<KvChange> WatchPrefixAsync(string prefix, CancellationToken cancellationToken = default) =>

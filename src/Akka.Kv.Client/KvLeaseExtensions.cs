@@ -1,4 +1,5 @@
 using Akka.Kv.Client.Leases;
+using Akka.Kv.Client.Watches;
 
 namespace Akka.Kv.Client;
 
@@ -39,7 +40,8 @@ public static class KvLeaseExtensions
         {
             try
             {
-                var watch = client.WatchAsync(key, cancellationToken);
+                // A node at its limit of watches still serves reads, and the waiters behind this one depend on it.
+                var watch = KeyWatch.FollowAsync(client.Ring, key, mayRead: true, cancellationToken);
                 await contender.WaitAsync(watch, cancellationToken).ConfigureAwait(false);
                 lease = await contender.TryAsync(cancellationToken).ConfigureAwait(false);
             }

@@ -211,5 +211,8 @@ internal readonly record struct Deadline(TimeSpan At, TimeSpan PerAttempt)
 
     public bool IsOfLease { get; init; }
 
+    /// <summary>The first attempt that fails ends the call.</summary>
+    public bool TriesOnce { get; init; }
+
     public bool IsFastRead => FailsFast && !IsWrite;
 }

@@ -144,6 +144,28 @@ public sealed class LeaseQueueTests
         static bool IsLongPoll(Received request) => request.Line.Contains("seen=0");
     }
 
+    [Fact]
+    public async Task A_waiter_whose_polls_are_refused_reads_the_key_and_so_holds_up_no_later_waiter()
+    {
+        var full = Reply.Problem(503, "unavailable", "not-applied", "Retry-After: 1\r\n");
+        using var node = new ScriptedNode(request => request.Line.Contains("/v0/watch") ? full
+            : IsRead(request) ? request.Index < 2 ? Reply.Value("rival", 1) : Reply.NotFound
+            : request.Index < 2 ? Reply.ConditionFailed
+            : request.Body.Length > 0 ? Reply.Created(2)
+            : Reply.Deleted);
+        using var kv = Clients.Of(node);
+
+        Task<KvLease>[] waiters = [kv.AcquireLeaseAsync("unwatched"), kv.AcquireLeaseAsync("unwatched")];
+
+        foreach (var waiter in waiters)
+        {
+            await using var lease = await waiter.WaitAsync(Clients.Patience);
+            Assert.True(lease.IsHeld);
+        }
+
+        Assert.Equal(2, node.Requests.Count(request => request.Line.Contains("/v0/watch")));
+    }
+
     private static bool IsRead(Received request) => request.Line.StartsWith("GET", StringComparison.Ordinal);
 
     /// <summary>They take four turns with a lease and then keep it, so only the first waiter is passed over.</summary>

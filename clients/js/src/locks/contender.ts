@@ -30,6 +30,7 @@ export class Contender implements AsyncDisposable {
   #lock?: Lock;
   #looksFrom = -Infinity;
   #heirWait?: number;
+  #failedPolls = 0;
   /** The key has no value, but its last holder may still be at work. No event tells of the end of that. */
   #hasMetEarlyExpiry = false;
 
@@ -112,13 +113,24 @@ export class Contender implements AsyncDisposable {
 
   /** Until the key is free, or has a write of this contender that arrived late. */
   async #untilClaimable(): Promise<void> {
-    let entry = await this.#ring.send(entity.get(this.#record.key), { signal: this.#signal });
+    let entry = await this.#read();
     for (;;) {
       await this.#position.keep(this.#signal).catch(logFailure);
       if (!entry || this.#record.isMine(entry)) return;
       this.#position.saw(entry);
-      entry = await this.#poll(entry);
+      entry = await this.#poll(entry).catch((error: unknown) => this.#readAfter(error));
     }
+  }
+
+  #read(): Promise<Entry | undefined> {
+    return this.#ring.send(entity.get(this.#record.key), { signal: this.#signal });
+  }
+
+  /** A node at its limit of watches still serves reads, and all waiters behind this one depend on it. */
+  async #readAfter(error: unknown): Promise<Entry | undefined> {
+    if (!(error instanceof KvUnavailableError)) throw error;
+    await this.#ring.pause(afterFailures(++this.#failedPolls), this.#signal);
+    return this.#read();
   }
 
   async #poll(seen: Entry): Promise<Entry | undefined> {
@@ -128,7 +140,9 @@ export class Contender implements AsyncDisposable {
       deadline: this.#ring.newDeadline() + wait,
       attemptTimeout: this.#ring.settings.attemptTimeout + wait,
       skipsQueue: true,
+      triesOnce: true,
     });
+    this.#failedPolls = 0;
     // A stopping node answers at once.
     if (entry === seen) await this.#ring.pause(afterFailures(1), this.#signal);
     return entry;

@@ -71,6 +71,7 @@ export class Ring {
       if (!(attempt.result instanceof KvError)) return attempt.result;
       const isFailure = !(attempt.result instanceof SendAloneError) && !(await call.outwait(attempt.result));
       if (isFailure) rule.failed(attempt.result);
+      if (options.triesOnce) break;
       // Only a first attempt shares its request.
       if (request.operation) request = { ...request, operation: undefined };
     }

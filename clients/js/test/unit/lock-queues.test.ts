@@ -101,3 +101,19 @@ test('when the waiter that contends is aborted, the next takes over, and survive
   await expect(first).rejects.toBe('enough');
   expect((await second).signal.aborted).toBe(false);
 });
+
+test('a waiter whose polls are refused reads the key, and so holds up no later waiter', async () => {
+  let isFree = false;
+  const replyTo = ({ method, url = '', body }: Received): Reply => {
+    if (url.startsWith('/v0/watch')) {
+      isFree = true;
+      return problem(503, 'unavailable', 'not-applied', { 'retry-after': '1' });
+    }
+    if (method !== 'GET') return isFree ? answer(body ? 201 : 202) : conflict;
+    return isFree || url.includes('next-in-line') ? problem(404, 'not-found') : answer(200, 'rival');
+  };
+  const node = await fakeNode((response, request) => replyTo(request)(response, request));
+  using kv = new Kv({ urls: node.url, ...PATIENT });
+  await Promise.all(range(2).map(async () => (await kv.lock('a')).release()));
+  expect(node.requests.filter(({ url }) => url?.startsWith('/v0/watch'))).toHaveLength(1);
+});

@@ -230,3 +230,21 @@ def test_a_waiter_behind_another_sends_nothing_and_keeps_its_own_timeout(connect
     server.keep_entries()
     reading.refuse(404, "not-found")
     assert first.result(PATIENCE)
+
+
+def test_a_waiter_whose_poll_is_refused_reads_the_key(connect, server, begin):
+    call = begin(connect(server.url).lock("l", ttl=3600).acquire)
+    server.next().refuse(404, "not-found")
+    server.next("PUT").refuse(412, "precondition-failed")
+    server.next().answer(200, b"rival")
+    server.next().answer(200, b"rival")
+    poll = server.next()
+    assert poll.path.startswith("/v0/watch")
+
+    poll.refuse(503, "unavailable")
+
+    reading = server.next()
+    assert reading.path.startswith("/v0/entity")
+    server.keep_entries()
+    reading.refuse(404, "not-found")
+    assert call.result(PATIENCE)

@@ -57,6 +57,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             Refused(node, failure, retryAfter);
         else
             _attempts.Failed(node, failure, ring.Clock.Now, maxPause: TimeSpan.MaxValue);
+        if (deadline.TriesOnce)
+            _end.EndNow();
         if (failure.ProblemType != "not-enough-replicas")
             return;
         _missedQuorum = failure;

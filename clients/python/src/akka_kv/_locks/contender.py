@@ -39,6 +39,7 @@ class Contender:
         self._ended_position: QueuePosition | None = None
         self._place: Place | None = None
         self._looks_from = -math.inf
+        self._failed_polls = 0
         # The key has no value, but its last holder may still be at work. No event tells of the end of that.
         self._has_met_early_expiry = False
 
@@ -126,7 +127,7 @@ class Contender:
 
     async def _until_claimable(self) -> None:
         """Until the key is free, or has a write of this contender that arrived late."""
-        entry = await send(self._ring, entity.get(self._record.key), Options(stops=self._stops))
+        entry = await self._read()
         while True:
             await self._try_note(self._position.keep(self._stops))
             if not entry or self._record.is_mine(entry):
@@ -139,12 +140,22 @@ class Contender:
                 if self._place:
                     self._place.note_taken()
 
+    async def _read(self) -> Entry | None:
+        return await send(self._ring, entity.get(self._record.key), Options(stops=self._stops))
+
     async def _poll(self, seen: Entry) -> Entry | None:
         settings = self._ring.settings
         wait = NOTE_INTERVAL if self._position.deserves_note else _POLL_WAIT
         deadline = monotonic() + settings.timeout + wait
-        options = Options(deadline, settings.attempt_timeout + wait, self._stops, skips_queue=True)
-        entry = await send(self._ring, entity.poll(seen, wait), options)
+        options = Options(deadline, settings.attempt_timeout + wait, self._stops, skips_queue=True, tries_once=True)
+        try:
+            entry = await send(self._ring, entity.poll(seen, wait), options)
+        except UnavailableError:
+            # A node at its limit of watches still serves reads, and all waiters behind this one depend on it.
+            self._failed_polls += 1
+            await self._ring.pause(after_failures(self._failed_polls), self._stop)
+            return await self._read()
+        self._failed_polls = 0
         if entry is seen:
             # A stopping node answers at once.
             await self._ring.pause(after_failures(1), self._stop)

@@ -34,6 +34,7 @@ class Options:
         preferred_url: The node to ask first, unless that node is avoided.
         skips_queue: Neither waits in a queue, nor makes others wait.
         is_urgent: For a lock, which must not run out. Shortens the pauses that nodes ask for.
+        tries_once: The first attempt that fails ends the call.
     """
 
     deadline: float | None = None
@@ -43,6 +44,7 @@ class Options:
     preferred_url: str | None = None
     skips_queue: bool = False
     is_urgent: bool = False
+    tries_once: bool = False
 
 
 ORDINARY = Options()
@@ -58,6 +60,8 @@ async def send(ring: Ring, request: Request[T], options: Options = ORDINARY) -> 
             return result
         if not await call.outwait(result):
             rule.failed(result)
+        if options.tries_once:
+            break
     raise rule.final_error(call.fails_fast)
 
 
