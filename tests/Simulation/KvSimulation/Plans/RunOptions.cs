@@ -189,6 +189,8 @@ internal sealed record RunOptions
         .. Snapshot ? SnapshotPlanner.TinyCaches : [],
         .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
         .. HasFollowers ? FollowerPlanner.Settings : [],
+        // A follower reads nothing while it closes its view, which on slow disks outlasts the usual 5 s.
+        .. HasFollowers && Latencies.IsSlow ? ["kv.range.idle-timeout = 60s"] : Array.Empty<string>(),
         .. HasAsyncDurability ? ["kv.storage.durability = async"] : Array.Empty<string>(),
         .. KeepsTombstones ? DrawnSettings.LongGrace : [],
         .. Latencies.IsSlow ? DrawnSettings.OnSlowHardware : [],
