@@ -1,4 +1,3 @@
-using KvNode.Lifecycle;
 using KvNode.Logging;
 
 namespace KvNode.Transactions.Rules;
