@@ -38,6 +38,11 @@ internal sealed class Destination
     public bool IsLeftToClients(string key) =>
         _mode == ExistingKeys.Keep && Ring.HistoryOf(key).Any(write => write.Author == Write.Client);
 
+    /// <summary>Whether only an earlier run has written the key, and a client has replaced that value.</summary>
+    public bool HasReplacedLeftover(string key, DateTimeOffset resumedAt) =>
+        Ring.HistoryOf(key) is [.., { Author: Write.Client }] history
+        && history.LastOrDefault(write => write.IsOfCommand)?.At < resumedAt;
+
     public void JudgeWrites()
     {
         var harm = Ring.Replacements.Where(pair => pair.Second.IsOfCommand)

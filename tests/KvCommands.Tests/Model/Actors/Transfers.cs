@@ -27,7 +27,7 @@ internal sealed class Transfers(Site site)
             destination.JudgeWrites();
             if (code == 0)
             {
-                JudgeCopy(destination, settings.Existing, startedAt);
+                JudgeCopy(destination, settings.Existing, startedAt, copy.StartedAt);
                 break;
             }
 
@@ -67,9 +67,11 @@ internal sealed class Transfers(Site site)
             JudgeExport(Encoding.UTF8.GetString(pipe.ToArray()), export.StartedAt);
     }
 
-    private void JudgeCopy(Destination destination, ExistingKeys mode, DateTimeOffset startedAt)
+    private void JudgeCopy(
+        Destination destination, ExistingKeys mode, DateTimeOffset startedAt, DateTimeOffset resumedAt)
     {
-        var keys = Reading.KeysOf(site.Ring, Site.Prefix).FindAll(key => !destination.IsLeftToClients(key));
+        var keys = Reading.KeysOf(site.Ring, Site.Prefix)
+            .FindAll(key => !destination.IsLeftToClients(key) && !destination.HasReplacedLeftover(key, resumedAt));
         var written = destination.Written().Where(entry => keys.Contains(entry.Key))
             .Where(entry => !(entry.Value.ExpiresAt <= site.Now)).ToDictionary();
         var reading = new Reading(site.Ring, keys, written, startedAt, site.Now);
