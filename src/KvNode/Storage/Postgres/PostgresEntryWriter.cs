@@ -58,7 +58,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
             {
                 var level = _session.Text("SHOW synchronous_commit")!;
                 _session.Execute("SET synchronous_commit = off");
-                _session.Execute(CompressQuickly);
+                PostgresCompression.PreferLz4(_session.Connection);
                 PostgresIndexSchema.MarkIfJournalLost(_session, settings.Lock?.JournalLoss);
                 return level;
             });

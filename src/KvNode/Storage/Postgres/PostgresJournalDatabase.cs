@@ -75,8 +75,7 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
         using var command = connection.CreateCommand();
         command.CommandText = _isSynced ? PostgresSession.CommitDurably : "SET synchronous_commit = off";
         command.ExecuteNonQuery();
-        command.CommandText = PostgresSession.CompressQuickly;
-        command.ExecuteNonQuery();
+        PostgresCompression.PreferLz4(connection);
         _schema?.Admit(connection);
         // A server that has crashed or failed over may lack the last events. The next one would leave a gap.
         if (End is { } end && !end.IsIn(connection))

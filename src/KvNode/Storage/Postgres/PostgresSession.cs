@@ -29,16 +29,6 @@ internal sealed class PostgresSession : IDisposable
             THEN set_config('tcp_user_timeout', '10000', false) END
         """;
 
-    /// <summary>
-    /// For connections that write values. The server compresses those above 2 KB, and its default, pglz, takes six
-    /// times as long as LZ4 for the same size. A method that the operator has chosen stays.
-    /// </summary>
-    public const string CompressQuickly =
-        """
-        SELECT set_config(name, 'lz4', false) FROM pg_settings
-        WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY(enumvals)
-        """;
-
     private const int PreparedStatements = 16;
 
     // A node that is cut off must not keep its locks and snapshots for the two hours that TCP allows by default.
