@@ -50,17 +50,13 @@ public sealed class DiskLookupTests : PartitionTest
     }
 
     [Fact]
-    public void A_finder_that_has_failed_on_its_wake_up_is_woken_again()
+    public async Task A_finder_that_has_failed_on_its_wake_up_is_woken_again()
     {
-        var (queue, finder, lookup) = (new LookupQueue(Late), CreateTestProbe(), new DiskLookup(Key, TestActor));
-        queue.AddFinder(finder);
-        queue.Start([lookup]);
-        finder.ExpectMsg<RowFinder.Wake>();
+        var finder = await Sys.ActorSelection($"/user/{RowFinder.NamePrefix}1").ResolveOne(RemainingOrDefault);
+        var cell = (ActorCell)((ActorRefWithCell)finder).Underlying;
+        cell.Become((Receive)(_ => throw new InvalidOperationException("a bug")));
 
-        queue.AddFinder(finder);
-
-        finder.ExpectMsg<RowFinder.Wake>();
-        Assert.Same(lookup, queue.Next(finder, hasWoken: true));
+        EventFilter.Exception<InvalidOperationException>().ExpectOne(() => Assert.Equal(Value(5), Read(_replicas)));
     }
 
     [Fact]
