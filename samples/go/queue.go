@@ -91,9 +91,15 @@ func (q *Queue) Work(ctx context.Context, handle Handler) {
 	}
 }
 
-// Hold keeps all workers away from the job for this long. It fails with [kv.ErrConflict] if the job has changed.
-// A handler that may take longer than claimTime calls it between its steps.
-func (q *Queue) Hold(ctx context.Context, job *Job, d time.Duration) error {
+// Claim fails with [kv.ErrConflict] if the job has changed. A handler that may take longer than claimTime calls it
+// between its steps.
+func (q *Queue) Claim(ctx context.Context, job *Job) error {
+	// The time is random: if one job kills the process, the jobs that ran beside it should not meet it again.
+	return q.hold(ctx, job, claimTime+mathrand.N(claimTime))
+}
+
+// hold keeps all workers away from the job for this long.
+func (q *Queue) hold(ctx context.Context, job *Job, d time.Duration) error {
 	job.Wait = d.Seconds()
 	value, err := json.Marshal(job)
 	if err != nil {
@@ -147,8 +153,7 @@ func (q *Queue) attemptAll(ctx context.Context, due []*Job, handle Handler) erro
 
 func (q *Queue) attempt(ctx context.Context, job *Job, handle Handler) error {
 	job.Attempts++
-	// If one job kills the process, the jobs that ran beside it should not meet it again.
-	if err := q.Hold(ctx, job, claimTime+mathrand.N(claimTime)); err != nil {
+	if err := q.Claim(ctx, job); err != nil {
 		return err
 	}
 	if job.Attempts > maxAttempts {
@@ -165,7 +170,7 @@ func (q *Queue) attempt(ctx context.Context, job *Job, handle Handler) error {
 	slog.Warn("an attempt has failed", "job", job.id.key, "attempt", job.Attempts, "error", err)
 	job.Error = fmt.Sprintf("%.200s", err)
 	seconds := min(math.Exp2(float64(job.Attempts)), maxPause.Seconds())
-	return q.Hold(ctx, job, time.Duration(seconds)*time.Second)
+	return q.hold(ctx, job, time.Duration(seconds)*time.Second)
 }
 
 func (q *Queue) finish(ctx context.Context, job *Job, writes []kv.Op) error {

@@ -150,7 +150,7 @@ def test_a_renewal_starts_the_claim_anew(queue, clock):
             due, first_seen = queue.find_due(first_seen)
             assert (due, len(first_seen)) == ([], 1)
             clock.now += recipe.CLAIM_TIME
-            queue.hold(job, recipe.CLAIM_TIME)
+            queue.claim(job)
 
     queue.attempt(only_job(queue), take_long)
 
@@ -169,7 +169,7 @@ def test_a_slow_worker_cannot_touch_a_job_that_another_has_claimed(queue, kv, dr
         if ending == "fails":
             fail(job)
         if ending == "renews":
-            queue.hold(job, recipe.CLAIM_TIME)
+            queue.claim(job)
         return [Add(total)] if ending == "writes" else None
 
     with pytest.raises(ConflictError):
