@@ -53,8 +53,6 @@ internal sealed class SnapshotRestorer(
             ? snapshot.Verify(prefix, progress)
             : RequireAll(settings.Keys, snapshot);
         await new TokenOrder(_ring, settings, progress).EnsureAsync(snapshot);
-        // Those two steps can take minutes, in which clients may write.
-        var hasKeys = await CheckKeysAsync(prefix, canResume);
 
         await using var guard = new TransactionGuard(client, "restore", settings.ViewTimeout, progress.Note)
         {
@@ -67,6 +65,8 @@ internal sealed class SnapshotRestorer(
             && settings.Keys?.Sorted is not [_];
         if (isGuarded)
             await (settings.Keys is { } named ? OpenAsync(guard, named) : guard.OpenAsync(prefix));
+        // Those steps can take minutes, in which clients may write. From here on, the guard sees their transactions.
+        var hasKeys = await CheckKeysAsync(prefix, canResume);
         // An empty ring has nothing of the interrupted run, whatever its state says.
         var resumes = canResume && hasKeys;
         var overwrites = settings.Existing == ExistingKeys.Overwrite;
@@ -105,7 +105,7 @@ internal sealed class SnapshotRestorer(
             foreach (var part in keys.Split())
                 await OpenAsync(guard, part);
         }
-        catch (KvUnavailableException e)
+        catch (KvUnavailableException e) when (e.ProblemType == "not-enough-replicas")
         {
             throw CommandFailure.Of(
                 e,

@@ -12,6 +12,6 @@ internal enum ViewPurpose
     /// <summary>A follower's point. It finds room beside that follower's save, and one more save.</summary>
     Cut = 3,
 
-    /// <summary>The save of a snapshot.</summary>
+    /// <summary>The save of a snapshot, or its restore.</summary>
     Save = 4,
 }

@@ -75,6 +75,21 @@ public sealed class CopyTransactionTests : CopyTest
     }
 
     [Fact]
+    public async Task A_transaction_that_ends_just_before_the_view_opens_makes_the_destination_count_as_taken()
+    {
+        TargetViews.AreNeeded = true;
+        TargetViews.Fault = call =>
+        {
+            if (call == "open")
+                Target.Values["a/renamed"] = "v";
+            return null;
+        };
+
+        Assert.Contains("already has keys", await Fails(1, Copy()));
+        Assert.Single(Target.Values);
+    }
+
+    [Fact]
     public async Task Overwriting_fails_only_if_a_transaction_of_the_destination_writes_a_key_of_the_source()
     {
         (TargetViews.AreNeeded, TargetViews.Images["a/own"]) = (true, false);

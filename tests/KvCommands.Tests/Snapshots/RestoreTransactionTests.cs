@@ -84,6 +84,35 @@ public sealed class RestoreTransactionTests : SnapshotTest
     }
 
     [Fact]
+    public async Task A_transaction_that_ends_just_before_the_view_opens_makes_the_ring_count_as_taken()
+    {
+        await Save();
+        TargetViews.Fault = call =>
+        {
+            if (call == "open")
+                Target.Values["renamed"] = "v";
+            return null;
+        };
+
+        await Assert.ThrowsAsync<CommandFailure>(() => Restore());
+
+        Assert.Single(Target.Values);
+    }
+
+    [Fact]
+    public async Task It_fails_if_an_unconfirmed_put_may_have_created_a_key_again_after_a_transaction()
+    {
+        await Save();
+        TargetViews.Images["k0007"] = false;
+        var faults = 1;
+        Target.Fault = (key, _) => key == "k0007" && faults-- > 0 ? 504 : null;
+
+        await Assert.ThrowsAsync<CommandFailure>(() => Restore(time: SkippingClock.ForPeriodicTimers()));
+
+        Assert.Contains("A transaction has written the key 'k0007'", Said.ToString());
+    }
+
+    [Fact]
     public async Task Exports_cannot_take_the_room_of_its_view()
     {
         await Save();

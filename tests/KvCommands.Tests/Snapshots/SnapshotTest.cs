@@ -89,11 +89,12 @@ public abstract class SnapshotTest : IDisposable
 
     internal async Task<Tally> Restore(
         RestoreSettings? settings = null, string? id = null, ISnapshotStore? store = null, bool keepsProgress = true,
-        DateTimeOffset? at = null)
+        DateTimeOffset? at = null, TimeProvider? time = null)
     {
+        time ??= Time;
         using var client = TargetViews.Connect();
         using var probe = Target.Probe();
-        var restorer = Restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
+        var restorer = Restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, time), time);
         store ??= Store;
         using var snapshot = SavedState.Open(store, SavedState.Find(store, id, at, Said.WriteLine));
         return await restorer.RunAsync(snapshot, keepsProgress ? State : null);

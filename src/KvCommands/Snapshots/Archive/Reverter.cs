@@ -44,7 +44,7 @@ internal sealed class Reverter(
         using var leftOut = new LeftOutNodes(client);
         await using var guard = new TransactionGuard(client, "revert", ViewTimeout, progress.Note)
         {
-            IsForBackup = true,
+            IsForBackup = !isDryRun,
         };
         _guard = guard;
         var view = await guard.OpenAsync(prefix);
