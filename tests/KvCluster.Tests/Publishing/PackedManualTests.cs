@@ -26,7 +26,8 @@ public sealed class PackedManualTests(Packages packages)
         var manual = ManualOf(packages.Node);
         var targets = (
             from page in Directory.GetFiles(manual, "*.md", SearchOption.AllDirectories)
-            from link in Regex.Matches(File.ReadAllText(page), """(?<=\]\(|<img src=")[\w./-]+(?=[#)"])""")
+            let prose = Regex.Replace(File.ReadAllText(page), "(?ms)^```.*?^```", "")
+            from link in Regex.Matches(prose, """(?<=\]\(|<img src=")[\w./-]+(?=[#)"])""")
             select Path.GetFullPath(link.Value, Path.GetDirectoryName(page)!)).ToHashSet();
 
         Assert.All(targets, target => Assert.True(File.Exists(target), $"there is no {target}"));
